@@ -14,7 +14,7 @@ embed = $(if $(wildcard src/$(dir $(1))),$(eval $(call embed_rule,$(1),$(wildcar
 TABLES :=
 PYTHON_FILES := $(addprefix src/adapters/,run.py ringleader/*.py ringleader/*/*.py)
 $(call embed,runtime/io/builtins,      $(addprefix assets/scenarios/,menu.txt *.ring))
-$(call embed,runtime/io/gallery,       $(addprefix assets/nodes/,menu.txt *.py *.c))
+$(call embed,runtime/io/example_programs, $(addprefix assets/nodes/,menu.txt *.py *.c))
 $(call embed,runtime/io/manual_pages,  $(addprefix assets/manual/,menu.txt *.md))
 $(call embed,runtime/io/help_texts,    assets/help/*.txt)
 $(call embed,report/report_style,      src/report/report.css)

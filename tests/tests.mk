@@ -64,7 +64,7 @@ $(call programs,$(call found,$(1)/*.c)): %: %.o $(call helpers,$(1)) $(LIBRARY)
 endef
 $(foreach f,unit/* tty stress/fuzz stress/chaos oracles/prove tools/bench,$(eval $(call folder_rule,$(f))))
 # lets the k-th of these calls fail
-$(BUILD)/tests/unit/runtime/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_event
+$(BUILD)/tests/unit/runtime/session_trace_source: TEST_LDFLAGS = -Wl,--wrap=state_apply_event
 $(BUILD)/tests/unit/runtime/threads_fail: TEST_LDFLAGS = -Wl,--wrap=pthread_create,--wrap=calloc,--wrap=realloc
 # these search millions of states
 $(BUILD)/tests/oracles/prove/%.o: TEST_CFLAGS += -O2

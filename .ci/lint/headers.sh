@@ -3,7 +3,7 @@
 set -eu
 export LC_ALL=C
 status=0
-complain() { echo "$1"; status=1; }
+report_failure() { echo "$1"; status=1; }
 flags=$(pkg-config --cflags ncursesw)
 for header in $(find include src -name '*.h' ! -path '*/libc/*' | sort); do
     grep -qx '#pragma once' "$header" || complain "$header: #pragma once is missing"

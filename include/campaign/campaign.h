@@ -8,7 +8,7 @@
  *     }
  *
  *     struct campaign seeds = { .context = &spec, .count = 100, .next = next, .take = take };
- *     campaign_play(&seeds, &limits);
+ *     campaign_execute(&seeds, &limits);
  */
 #pragma once
 
@@ -20,32 +20,32 @@
 #include "core/base/error.h"
 #include "core/base/range.h"
 
-#define CAMPAIGN_ENDLESS UINT64_MAX
+#define CAMPAIGN_UNBOUNDED UINT64_MAX
 
 enum { RUN_NAME_BYTES = 256 };
 
 /* Results are sorted by these three, each of which counts from 0. */
-struct run_place {
+struct run_order {
     uint64_t position; /* in the whole campaign; it decides the shard */
     uint64_t part;     /* see NEXT_PART */
     uint64_t repeat;
 };
 
 struct campaign_run {
-    struct run_place place;
+    struct run_order order;
 
     /* For next() to fill in.  All begins as zeroes. */
     struct run_spec spec;
     char name[RUN_NAME_BYTES]; /* unique; it gets the number of a repeat */
-    void *own;                 /* points to campaign.own_bytes of plain data */
+    void *private_data;        /* points to campaign.private_data_bytes of plain data */
     int priority;              /* of real clusters that wait, the highest starts first */
     bool is_recorded;          /* it writes scratch files even if it is simulated */
 
-    /* For wants(). */
+    /* For is_needed(). */
     bool has_worker; /* one plays it now */
 
-    /* For play(). */
-    bool is_replay; /* it has been played before, and `own` is as that has left it */
+    /* For execute(). */
+    bool is_replay; /* it has been played before, and `private_data` is as that has left it */
     struct run_result result;
     struct scratch scratch;
 };
@@ -59,47 +59,47 @@ enum campaign_next {
 };
 
 enum campaign_mode {
-    PLAY_IN_TURN,
-    PLAY_ON_THREADS, /* for simulated runs */
-    PLAY_IN_WORKERS, /* forked, for real clusters; what they print appears before take() */
-    CAMPAIGN_MODES
+    CAMPAIGN_SEQUENTIAL,
+    CAMPAIGN_THREADS, /* for simulated runs */
+    CAMPAIGN_WORKERS, /* forked, for real clusters; what they print appears before on_result() */
+    CAMPAIGN_MODE_COUNT
 };
 
 enum campaign_ending {
     ENDING_COMPLETE,
-    ENDING_TIME_UP,
-    ENDING_INTERRUPTED, /* by a signal, or because stdout has failed */
-    ENDING_NO_START,    /* several clusters have failed to start, and none has started */
-    ENDING_ERROR,       /* which has been printed */
-    CAMPAIGN_ENDINGS
+    ENDING_TIME_LIMIT,
+    ENDING_INTERRUPTED,  /* by a signal, or because stdout has failed */
+    ENDING_START_FAILED, /* several clusters have failed to start, and none has started */
+    ENDING_ERROR,        /* which has been printed */
+    CAMPAIGN_ENDING_COUNT
 };
 
 struct campaign {
     void *context;
-    uint64_t count; /* of the positions of all shards, or CAMPAIGN_ENDLESS */
-    size_t own_bytes;
+    uint64_t count; /* of the positions of all shards, or CAMPAIGN_UNBOUNDED */
+    size_t private_data_bytes;
     enum campaign_mode mode;
-    bool takes_any_order; /* results come as they end, and not in the order of next() */
-    bool plans_late;      /* next() is not asked while a run waits for its start */
+    bool accepts_any_order; /* results come as they end, and not in the order of next() */
+    bool plans_lazily;      /* next() is not asked while a run waits for its start */
 
     /* run->place.position is the next one of this shard, and may be beyond the last. */
     enum campaign_next (*next)(struct campaign *self, struct campaign_run *run);
 
     /* A run that was interrupted comes here only after a signal. */
-    void (*take)(struct campaign *self, struct campaign_run *run);
+    void (*on_result)(struct campaign *self, struct campaign_run *run);
 
-    /* Optional: calls run_play() with an observer.  It may change nothing but *run, because it may
-     * be on another thread or in another process. */
-    void (*play)(const struct campaign *self, struct campaign_run *run);
+    /* Optional: calls run_execute() with an observer.  It may change nothing but *run, because it
+     * may be on another thread or in another process. */
+    void (*execute)(const struct campaign *self, struct campaign_run *run);
 
-    /* Optional: is a run still of use?  It may read only what play() does not write. */
-    bool (*wants)(const struct campaign *self, const struct campaign_run *run);
+    /* Optional: is a run still of use?  It may read only what execute() does not write. */
+    bool (*is_needed)(const struct campaign *self, const struct campaign_run *run);
 
-    /* Set by campaign_play().  A further call, with a higher count, goes on from here. */
-    int64_t began_us;
-    uint64_t positions_begun, positions_skipped, parts_begun;
-    uint64_t played, failed;
-    uint64_t unplayed; /* of this shard, if it has ended early and is not endless */
+    /* Set by campaign_execute().  A further call, with a higher count, goes on from here. */
+    int64_t start_us;
+    uint64_t positions_started, positions_skipped, parts_started;
+    uint64_t executed, failed;
+    uint64_t remaining; /* of this shard, if it has ended early and is not endless */
     enum campaign_ending ending;
 };
 
@@ -113,20 +113,21 @@ struct campaign_limits {
     int64_t deadline_us;    /* by clock_now_us() */
     long scratch_bytes_max; /* of the trace of each run */
     bool hides_progress;
-    const struct executor *executor[CAMPAIGN_MODES]; /* without one, runs are played in turn */
+    const struct executor *executor[CAMPAIGN_MODE_COUNT]; /* without one, runs are played in turn */
 };
 
 /* Plays the campaign, and prints the errors of its runs.  Only the main thread may call it. */
-void campaign_play(struct campaign *campaign, const struct campaign_limits *limits);
+void campaign_execute(struct campaign *campaign, const struct campaign_limits *limits);
 
 /* Plays a single run here and now, with scratch files, and prints its error.  Of the campaign only
- * play() is used.  Returns the run, which is held, or NULL without memory. */
-struct campaign_run *campaign_play_one(const struct campaign *self, const struct run_spec *spec);
+ * execute() is used.  Returns the run, which is held, or NULL without memory. */
+struct campaign_run *campaign_execute_one(const struct campaign *self, const struct run_spec *spec);
 
-/* Lets a run and its scratch files outlast take(), until it is released.  NULL may be released. */
-struct campaign_run *campaign_run_hold(struct campaign_run *run);
+/* Lets a run and its scratch files outlast on_result(), until it is released.  NULL may be
+ * released. */
+struct campaign_run *campaign_run_retain(struct campaign_run *run);
 void campaign_run_release(struct campaign_run *run);
 
 /* Sees to it that run->scratch has the trace of a run that was taken.  A simulated one is played
  * again for that, so its campaign must still exist.  ERR_WRITE, ERR_NO_MEMORY. */
-enum err campaign_run_need_trace(struct campaign_run *run, struct err_info *info);
+enum err campaign_run_ensure_trace(struct campaign_run *run, struct err_info *info);

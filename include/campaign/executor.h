@@ -11,28 +11,28 @@
 #include "core/base/error.h"
 #include "core/base/text.h"
 
-/* A run on its way from next() to take(). */
+/* A run on its way from next() to consume(). */
 struct job {
     struct campaign_run run; /* first, so that a run leads to its job */
     const struct campaign *campaign;
-    atomic_bool is_unwanted;
+    atomic_bool is_cancelled;
 
     /* For the executor. */
     struct job *next_queued;
     bool has_result;
-    bool is_last;          /* its error will keep all others from starting, too */
+    bool is_fatal;         /* its error will keep all others from starting, too */
     char *output, *errors; /* owned, or NULL: what it has printed in another process */
 
     /* For the campaign. */
     struct job *next;
     bool is_extra, has_ended;
-    int holders;
+    int reference_count;
 
-    max_align_t own[];
+    max_align_t private_data[];
 };
 
 /* Plays the run here and now. */
-void job_play(struct job *self);
+void job_execute(struct job *self);
 
 struct executor {
     /* Call close() in any case, unless *out is NULL. */
@@ -48,7 +48,7 @@ struct executor {
     /* Returns a job that has ended, or NULL after a while. */
     struct job *(*collect)(void *self);
 
-    /* For an executor whose jobs cannot see `is_unwanted`.  cancel() gives a job back at once;
+    /* For an executor whose jobs cannot see `is_cancelled`.  cancel() gives a job back at once;
      * after interrupt() all end soon. */
     void (*cancel)(void *self, struct job *job);
     void (*interrupt)(void *self);

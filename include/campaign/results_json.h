@@ -16,6 +16,6 @@ enum err results_json_read(const char *object, const struct results_kind *const 
                            struct results *out, struct err_info *info);
 
 /* Adds the members that `write` writes to the facts of an entry. */
-void results_json_add_facts(struct results *results, struct entry *entry,
-                            void (*write)(const void *context, struct writer *out),
-                            const void *context);
+void results_json_add_members(struct results *results, struct entry *entry,
+                              void (*write)(const void *context, struct writer *out),
+                              const void *context);

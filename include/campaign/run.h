@@ -1,8 +1,8 @@
 /* Plays one run without a screen, or judges a recorded one again.
  *
  *     const struct run_spec spec = { .header = header, .scenario = scenario };
- *     run_play(&spec, NULL, &result);
- *     if (result.cause == CAUSE_VIOLATION && result.property == PROPERTY_S2) ...
+ *     run_execute(&spec, NULL, &result);
+ *     if (result.cause == CAUSE_VIOLATION && result.property == PROPERTY_SINGLE_LEADER) ...
  */
 #pragma once
 
@@ -35,13 +35,13 @@ struct run_spec {
     const char *source;             /* what messages call the file of the scenario or trace */
     struct trace_source *recording; /* an open trace with this header: no node is started */
 
-    int64_t for_us;           /* it lasts at least so long; TIME_NEVER: until run_end() */
-    bool settles;             /* at its end it waits for a single leader */
+    int64_t min_duration_us;  /* it lasts at least so long; TIME_NEVER: until run_end() */
+    bool waits_for_leader;    /* at its end it waits for a single leader */
     bool observes_last_fault; /* see observation.h; false if the caller times the end itself */
     bool skips_member_check;  /* the caller checks the health of a real system's members itself */
     uint32_t speed_permille;  /* of the cluster's clock */
-    uint64_t required;        /* the properties that must be checked, as for unjudged_any() */
-    bool wants_account;       /* see struct run_account */
+    uint64_t required;        /* the properties that must be checked, as for unchecked_any() */
+    bool collects_details;    /* see struct run_details */
     bool skips_messages;      /* see struct state; it saves time */
 
     const char *trace; /* the file that the user wants; an error in writing it ends the run */
@@ -52,8 +52,8 @@ struct run_spec {
     long scratch_bytes_max;    /* beyond this it is dropped; 0: never */
     const char *scratch_logs;  /* a folder for the stderr of programs; see scratch_save_logs() */
     int64_t deadline_us;       /* by clock_now_us(); 0: there is none */
-    const atomic_bool *is_unwanted; /* another thread may set it */
-    bool is_known_to_fail;          /* then nothing stops it before its first failure */
+    const atomic_bool *is_cancelled; /* another thread may set it */
+    bool is_known_to_fail;           /* then nothing stops it before its first failure */
 
     /* For the progress.  It gets "running" once the cluster has started, and an observer may pass
      * further names, which must have static storage. */
@@ -65,18 +65,18 @@ struct run_spec {
 enum { RUN_FAILURES_MAX = 16, RUN_LINE_BYTES = 400 };
 
 struct run_failure {
-    enum run_cause cause; /* from CAUSE_VIOLATION to CAUSE_UNPLAYABLE */
+    enum run_cause cause; /* from CAUSE_VIOLATION to CAUSE_UNEXECUTABLE */
     struct event event;
     uint64_t trace_line;
     uint32_t column; /* of its statement in the scenario */
 };
 
 /* What it takes to tell a run in full.  It costs time, and stays empty unless it is wanted. */
-struct run_account {
-    struct told_story story;                  /* of the failures */
-    char hint[RUN_LINE_BYTES];                /* see monitor_hint() */
-    char idle_faults[RUN_LINE_BYTES];         /* a warning of faults that have touched nothing */
-    OWN_ROOM(sizeof((struct state *)0)->own); /* that of the last state */
+struct run_details {
+    struct incident_summary incident; /* of the failures */
+    char hint[RUN_LINE_BYTES];        /* see monitor_hint() */
+    char idle_faults[RUN_LINE_BYTES]; /* a warning of faults that have touched nothing */
+    PRIVATE_STORAGE(sizeof((struct state *)0)->private_data); /* that of the last state */
 };
 
 /* Plain data, which a forked process can hand to its parent. */
@@ -87,18 +87,18 @@ struct run_result {
     enum err err;           /* a violation outranks it, so it need not be the cause */
     struct err_info info;
 
-    bool has_started;       /* its cluster has */
-    bool has_given_up;      /* waiting for a single leader */
-    bool is_in_doubt;       /* it has missed a limit, which a busy machine can explain */
-    bool has_scratch_trace; /* all of it was written */
-    bool was_too_long;      /* for that, by spec.scratch_bytes_max */
+    bool has_started;           /* its cluster has */
+    bool leader_wait_timed_out; /* waiting for a single leader */
+    bool is_uncertain;          /* it has missed a limit, which a busy machine can explain */
+    bool has_scratch_trace;     /* all of it was written */
+    bool is_trace_too_large;    /* for that, by spec.scratch_bytes_max */
     int64_t end_us;
     struct availability availability;
 
     int failure_count; /* of all; the first RUN_FAILURES_MAX are kept */
     struct run_failure failure[RUN_FAILURES_MAX];
-    unsigned unmet_demands; /* a bit for each of scenario.demand */
-    struct run_account account;
+    unsigned unmet_requirements; /* a bit for each of scenario.demand */
+    struct run_details details;
 };
 
 /* ---- playing ---- */
@@ -115,30 +115,30 @@ struct run_observer {
 
     /* Is called before each step until the nodes are stopped.  Returns the cluster time at which
      * to call it again if no event comes first, or TIME_NEVER. */
-    int64_t (*steer)(void *context, struct run *run);
+    int64_t (*before_step)(void *context, struct run *run);
 
     /* Gets the result, unless the run could not begin, and may change it. */
     void (*end)(void *context, struct run *run, struct run_result *result);
 
     /* Allows session_stream_step(), which is much faster.  Before the time that it has asked for,
-     * `steer` may then be called only between the simulator's steps.  `after` must not act on the
-     * run, nor rely on violations or on `seq`. */
-    bool streams;
+     * `before_step` may then be called only between the simulator's steps.  `after` must not act on
+     * the run, nor rely on violations or on `seq`. */
+    bool allows_streaming;
 };
 
 /* Plays the run to its end.  It prints nothing, and any thread may call it.  The observer may be
  * NULL. */
-void run_play(const struct run_spec *spec, const struct run_observer *observer,
-              struct run_result *out);
+void run_execute(const struct run_spec *spec, const struct run_observer *observer,
+                 struct run_result *out);
 
 /* Has a signal come, the deadline passed or stdout failed, or is the run no longer wanted? */
 bool run_must_stop(const struct run_spec *spec);
 
 /* Makes *out the result of a run that could not be played.  `info` may be NULL. */
-void run_result_of_error(enum err err, const struct err_info *info, struct run_result *out);
+void run_result_from_error(enum err err, const struct err_info *info, struct run_result *out);
 
 /* Makes *out the result so far of a run that the caller drives.  It lists no failures. */
-void run_result_of_monitor(const struct monitor *monitor, int64_t now_us, struct run_result *out);
+void run_result_from_monitor(const struct monitor *monitor, int64_t now_us, struct run_result *out);
 
 /* ---- for an observer ---- */
 
@@ -160,11 +160,11 @@ void run_submit(struct run *self, const struct command *command);
 
 /* See session_add_expectation(). */
 void run_add_expectation(struct run *self, const char *text, bool is_met);
-/* Replaces spec.for_us. */
-void run_last_until(struct run *self, int64_t for_us);
+/* Replaces spec.min_duration_us. */
+void run_set_min_duration(struct run *self, int64_t min_duration_us);
 
-/* Tells the progress what the observer waits for.  `what` is borrowed. */
-void run_wait_for(struct run *self, const char *what, int64_t since_us, int64_t until_us);
+/* Tells the progress what the observer waits for.  `description` is borrowed. */
+void run_report_wait(struct run *self, const char *description, int64_t since_us, int64_t until_us);
 
 /* Stops the nodes.  Their last events are still to come. */
 void run_end(struct run *self);

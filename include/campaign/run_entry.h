@@ -19,10 +19,10 @@ struct entry *run_entry_add_session(struct results *results, struct session *ses
                                     int64_t now_us, const char *name);
 
 /* Adds to results->setup, as both of these do, for a run that may get no entry. */
-void run_entry_note_setup(struct results *results, const struct campaign_run *run);
+void run_entry_add_setup(struct results *results, const struct campaign_run *run);
 
 /* Appends what the subject advises against the failure of a run, if anything, as a clause. */
-void run_remedy(const struct campaign_run *run, struct text *out);
+void run_describe_advice(const struct campaign_run *run, struct text *out);
 /* Adds the lines of subject_report.explain(). */
 void run_explain(const struct campaign_run *run, struct text *out);
 /* Writes where and when something has failed, and what. */

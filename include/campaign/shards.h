@@ -2,7 +2,7 @@
  *
  *     struct shards shards = { .kinds = kinds };
  *     err = shards_read(&shards, &file, &info);          for each file
- *     err = shards_add_up(&shards, &results, &info);
+ *     err = shards_merge(&shards, &results, &info);
  *     shards_free(&shards);
  */
 #pragma once
@@ -21,7 +21,7 @@ struct shards {
  * got further.  Errors as lines_next(), and ERR_TRACE for wrong results or another campaign's. */
 enum err shards_read(struct shards *self, struct lines *file, struct err_info *info);
 
-/* Moves their sum to *out, which must own nothing.  ERR_CUT_SHORT: there are none. */
-enum err shards_add_up(struct shards *self, struct results *out, struct err_info *info);
+/* Moves their sum to *out, which must own nothing.  ERR_TRUNCATED: there are none. */
+enum err shards_merge(struct shards *self, struct results *out, struct err_info *info);
 
 void shards_free(struct shards *self);

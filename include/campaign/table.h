@@ -17,7 +17,7 @@
 struct entry_group {
     struct entry *const *entry;
     size_t count;
-    const struct entry *shown; /* the first with the worst verdict; skipped only if all are */
+    const struct entry *worst; /* the first with the worst verdict; skipped only if all are */
 };
 
 /* Moves on to the next group, or from zeroes to the first.  Returns false after the last. */
@@ -27,19 +27,19 @@ bool table_is_interrupted(const struct entry_group *group);
 
 /* Returns a value by which one of the four numbers is sorted, the worst last, or
  * SUMMARY_UNMEASURED.  A time that had not ended is worse than all that had. */
-int64_t table_rank(const struct entry *entry, enum summary_number number);
+int64_t table_rank(const struct entry *entry, enum summary_metric metric);
 
 /* Formats entry.fault_us as the table shows it beside lost writes: "35 s". */
-struct short_text table_fault_length(int64_t us);
+struct short_text table_format_fault_duration(int64_t us);
 
-/* The columns after those of enum summary_number. */
+/* The columns after those of enum summary_metric. */
 enum table_column {
-    APP_COLUMN = SUMMARY_NUMBERS,
+    APP_COLUMN = SUMMARY_METRIC_COUNT,
     REPEATED_COLUMN,
     SKIPPED_COLUMN,
     LOST_JOBS_COLUMN,
     DUPLICATE_JOBS_COLUMN,
-    FIGURE_COLUMN,
+    EXTRA_COLUMN,
     TABLE_COLUMNS
 };
 
@@ -49,9 +49,9 @@ struct table_style {
     bool omits_interrupted; /* see table_is_interrupted() */
 
     /* Optional: a further column, for a figure of which more is worse. */
-    const char *figure_heading;
-    int figure;
-    struct short_text (*figure_cell)(int64_t value);
+    const char *extra_heading;
+    int extra_metric;
+    struct short_text (*format_extra)(int64_t value);
 
     /* Only for the table_stream functions, whose layout cannot depend on the rows. */
     unsigned columns; /* a bit for each */
@@ -68,7 +68,7 @@ void table_add(struct document *document, const struct results *results,
 /* These add the same table in pieces, for a terminal that shows each row as soon as it is known.
  * A row appears with the last of its `runs` entries, which need not be sorted.  The end takes
  * concluded results, and begins with the rows that have fewer entries. */
-void table_stream_head(struct document *document, const struct table_style *style);
+void table_stream_header(struct document *document, const struct table_style *style);
 void table_stream_entry(struct document *document, const struct results *results,
                         const struct table_style *style, const struct entry *entry, size_t runs);
 void table_stream_end(struct document *document, const struct results *results,

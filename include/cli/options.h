@@ -27,13 +27,13 @@ struct option_value {
     union {
         uint64_t number;           /* TAKES_NUMBER */
         struct number_range range; /* TAKES_RANGE */
-        struct shard_number part;  /* TAKES_PART */
+        struct shard_number shard; /* TAKES_SHARD */
         struct option_size size;   /* TAKES_SIZE */
         int64_t duration_us;       /* TAKES_DURATION */
         uint64_t speed_permille;   /* TAKES_SPEED */
         uint64_t bytes;            /* TAKES_BYTES */
-        uint64_t word_index;       /* TAKES_WORD */
-        uint64_t word_bits;        /* TAKES_WORDS TAKES_PROPERTIES: a bit for each that was given */
+        uint64_t choice_index;     /* TAKES_CHOICE */
+        uint64_t choice_bits; /* TAKES_CHOICES TAKES_PROPERTIES: a bit for each that was given */
     };
 };
 
@@ -45,7 +45,7 @@ struct options {
     int repeated_count;
     const char *repeated[OPTIONS_REPEATED_MAX]; /* each text of the command's repeatable option */
     int given_count;
-    struct option_given given[OPTIONS_GIVEN_MAX]; /* every option, settings too, in its order */
+    struct parsed_option given[PARSED_OPTIONS_MAX]; /* every option, settings too, in its order */
     int operand_count;
     char *const *operands;
     char *const *program; /* the words after `--`, also in the settings; NULL: none */
@@ -58,11 +58,11 @@ bool options_has(const struct options *self, const char *name);
 /* Returns the value as it was typed, or NULL if the option was not given. */
 const char *options_text(const struct options *self, const char *name);
 
-/* These return the value, or `otherwise` if the option was not given.  Each must fit the option's
+/* These return the value, or `fallback` if the option was not given.  Each must fit the option's
  * type.  For the other types, and for the preset of a row, there is options_value(). */
-uint64_t options_number(const struct options *self, const char *name, uint64_t otherwise);
-int64_t options_us(const struct options *self, const char *name, int64_t otherwise);
-uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise);
+uint64_t options_number(const struct options *self, const char *name, uint64_t fallback);
+int64_t options_us(const struct options *self, const char *name, int64_t fallback);
+uint64_t options_choice_bits(const struct options *self, const char *name, uint64_t fallback);
 
 /* Makes the built-in scenario that demonstrates these nodes the only operand. */
 void options_choose_demo(struct options *self);

@@ -17,16 +17,16 @@ struct subcommand {
     uint64_t settings;                   /* SETTING_BIT()s */
     struct {
         uint64_t settings;
-        unsigned needs;
+        unsigned operands_help;
     } restricted;       /* those of its settings that have NEEDS() in this command */
     bool takes_program; /* after `--` */
     bool has_verdict;   /* --help lists the exit codes */
     /* What is missing without operands, and an example of them.  NULL: `operands` tells. */
-    const char *needs, *example;
+    const char *operands_help, *example;
     /* The nth fixed word that the operand can be; false after the last.  May be NULL. */
-    bool (*operand_word)(int nth, const char **word, const char **help);
+    bool (*operand_choice)(int nth, const char **word, const char **help);
     /* Gives the settings that have another default in this command.  May be NULL. */
-    void (*own_defaults)(struct settings *out);
+    void (*override_defaults)(struct settings *out);
     /* Returns the exit code. */
     int (*main)(const struct options *options);
 };
@@ -38,7 +38,7 @@ extern const struct subcommand cmd_dashboard, cmd_run, cmd_course, cmd_help;
 struct command_set {
     const struct subcommand *const *list;     /* begins with the dashboard, and ends with NULL */
     const struct executor *threads, *workers; /* NULL: runs are played in turn */
-    const char *if_unknown; /* what to do about a word that this program lacks, or NULL */
+    const char *unknown_hint; /* what to do about a word that this program lacks, or NULL */
 };
 
 /* That of this program.  main() sets it before it parses a line. */
@@ -51,7 +51,7 @@ const struct option_row *option_of_setting(enum setting setting);
 const struct subcommand *subcommand_find(const char *name);
 
 /* Returns how a line with this command begins: "ringleader run". */
-struct line_text subcommand_typed(const struct subcommand *self);
+struct line_text subcommand_invocation(const struct subcommand *self);
 
 /* All options and settings of a command, in the order of --help.  Returns their number. */
 int subcommand_options(const struct subcommand *self, const struct option_row *rows[OPTIONS_MAX]);

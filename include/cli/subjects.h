@@ -6,12 +6,12 @@
 #include "core/trace/subject.h"
 
 /* ALWAYS(NAME) stands for `const struct subject subject_NAME`.  A new one goes last. */
-#define SUBJECTS(ALWAYS, IN_FULL_PROGRAM, IN_SHORT_PROGRAM)                                        \
+#define SUBJECTS(ALWAYS, IN_FULL_BUILD, IN_MINIMAL_BUILD)                                          \
     ALWAYS(builtin)                                                                                \
     ALWAYS(program)                                                                                \
-    IN_FULL_PROGRAM(system)                                                                        \
-    IN_FULL_PROGRAM(service)                                                                       \
-    IN_SHORT_PROGRAM(left_out)                                                                     \
+    IN_FULL_BUILD(system)                                                                          \
+    IN_FULL_BUILD(service)                                                                         \
+    IN_MINIMAL_BUILD(unavailable)                                                                  \
     /* the end of the list */
 
 #define X(name) extern const struct subject subject_##name;
@@ -21,7 +21,7 @@ SUBJECTS(X, X, X)
 #define WITH_SUBJECT(name) &subject_##name,
 #define WITHOUT_SUBJECT(name)
 
-/* The items of a list for subjects_use(), with its NULL. */
+/* The items of a list for subjects_register(), with its NULL. */
 #define FULL_SUBJECTS SUBJECTS(WITH_SUBJECT, WITH_SUBJECT, WITHOUT_SUBJECT) NULL
-#define SHORT_SUBJECTS SUBJECTS(WITH_SUBJECT, WITHOUT_SUBJECT, WITH_SUBJECT) NULL
+#define MINIMAL_SUBJECTS SUBJECTS(WITH_SUBJECT, WITHOUT_SUBJECT, WITH_SUBJECT) NULL
 #define COMMON_SUBJECTS SUBJECTS(WITH_SUBJECT, WITHOUT_SUBJECT, WITHOUT_SUBJECT) NULL

@@ -8,12 +8,12 @@
 #include "report/run_record.h"
 
 /* Adds a command as a scenario has it, with `all` in place of the names of all nodes. */
-void caption_name_command(const struct command *command, const struct trace_header *header,
-                          struct text *out);
+void caption_add_command_name(const struct command *command, const struct trace_header *header,
+                              struct text *out);
 
 /* Adds a sentence about what a command did. */
-void caption_command(const struct command *command, const struct record_scene *scene,
-                     const struct trace_header *header, struct text *out);
+void caption_describe_command(const struct command *command, const struct command_context *context,
+                              const struct trace_header *header, struct text *out);
 
 /* ---- parts of such a sentence ---- */
 

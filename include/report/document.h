@@ -18,25 +18,25 @@ enum block_kind {
     BLOCK_VERDICT, /* two cells: a word such as FAIL, which may be empty, and the reason */
     BLOCK_RESULT,  /* likewise, but on a terminal it is one line, for scripts to read */
     BLOCK_LINES,   /* lines below a result, which are never wrapped */
-    BLOCK_NUMBER,  /* three cells: a name, a value and its definition */
+    BLOCK_METRIC,  /* three cells: a name, a value and its definition */
     BLOCK_HEADING,
     BLOCK_SUBHEADING,
     BLOCK_PARAGRAPH,
-    BLOCK_REMARK, /* a paragraph in small print */
-    BLOCK_ITEM,   /* of a list */
-    BLOCK_TERM,   /* two cells: a word of a legend, and what it means */
-    BLOCK_CODE,   /* lines for a shell, or of a file */
-    BLOCK_QUOTE,  /* a line of a log */
-    BLOCK_TABLE,  /* a cell for the heading of each column: see block_columns() */
-    BLOCK_LOG,    /* likewise, but Markdown may leave out rows in its middle to save space */
-    BLOCK_ROW,    /* of the table or log before it */
+    BLOCK_NOTE,  /* a paragraph in small print */
+    BLOCK_ITEM,  /* of a list */
+    BLOCK_TERM,  /* two cells: a word of a legend, and what it means */
+    BLOCK_CODE,  /* lines for a shell, or of a file */
+    BLOCK_QUOTE, /* a line of a log */
+    BLOCK_TABLE, /* a cell for the heading of each column: see block_columns() */
+    BLOCK_LOG,   /* likewise, but Markdown may leave out rows in its middle to save space */
+    BLOCK_ROW,   /* of the table or log before it */
     BLOCK_TIMELINE,
     BLOCK_FOLD, /* the blocks up to BLOCK_FOLD_END are shown when a reader clicks on this text */
     BLOCK_FOLD_END,
 };
 
 /* How a verdict, a number, a row or a paragraph stands out. */
-enum tone { TONE_PLAIN, TONE_GOOD, TONE_OPEN, TONE_BAD, TONE_STRONG };
+enum tone { TONE_PLAIN, TONE_GOOD, TONE_WARNING, TONE_BAD, TONE_STRONG };
 
 enum { BLOCK_CELLS_MAX = 16 };
 
@@ -51,7 +51,7 @@ struct block {
     char text[];
 };
 
-enum column_style { COLUMN_TEXT, COLUMN_NUMBER, COLUMN_ASIDE };
+enum column_style { COLUMN_TEXT, COLUMN_NUMBER, COLUMN_NOTE };
 
 struct block_column {
     int cell; /* its index in each row */
@@ -72,16 +72,16 @@ struct document {
     struct block *last;
     bool adds_minor;    /* the caller sets it for blocks that are minor */
     bool is_ascii;      /* the caller sets it if the locale is not to decide that */
-    bool has_told_busy; /* a block explains the mark of a busy machine */
-    bool lacks_memory;
+    bool has_busy_note; /* a block explains the mark of a busy machine */
+    bool is_out_of_memory;
 };
 
 /* Adds a block of at most 8 KiB. */
 void document_add(struct document *self, enum block_kind kind, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 /* Likewise, with a tone. */
-void document_add_toned(struct document *self, enum block_kind kind, enum tone tone,
-                        const char *format, ...) __attribute__((format(printf, 4, 5)));
+void document_add_with_tone(struct document *self, enum block_kind kind, enum tone tone,
+                            const char *format, ...) __attribute__((format(printf, 4, 5)));
 /* Adds a block of any length whose tabs and newlines the caller has put there. */
 void document_add_text(struct document *self, enum block_kind kind, enum tone tone,
                        const char *text);

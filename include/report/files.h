@@ -25,14 +25,14 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
 
 /* All pointers are borrowed. */
 struct report_request {
-    const char *paths[OPTIONS_GIVEN_MAX]; /* the files to write, all different */
+    const char *paths[PARSED_OPTIONS_MAX]; /* the files to write, all different */
     int path_count;
     struct overwrite_policy overwrite;
     bool is_quiet; /* does not say where the report is */
     struct command_line line;
 };
 
-/* Check and write all files of a request.  They return EXIT_HOLDS, or the exit code of an error
+/* Check and write all files of a request.  They return EXIT_PASS, or the exit code of an error
  * that they have printed. */
 int report_files_check(const struct report_request *request);
 int report_files_write(const struct report_request *request, const struct document *document);

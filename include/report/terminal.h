@@ -6,7 +6,7 @@
 
 #include "report/document.h"
 
-enum { ANSWER_LINES_MAX = 40 }; /* of an answer that is meant to be read at one glance */
+enum { SHORT_REPORT_LINES_MAX = 40 }; /* of an answer that is meant to be read at one glance */
 
 /* Writes the document.  The caller asks `out` for errors. */
 void terminal_write(const struct document *document, FILE *out);

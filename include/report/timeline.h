@@ -21,12 +21,12 @@
 enum lane_state {
     LANE_NONE,
     LANE_LEADER,
-    LANE_POWERLESS,
+    LANE_STALE_LEADER,
     LANE_CANDIDATE,
     LANE_PRE_CANDIDATE,
     LANE_FOLLOWER,
-    LANE_OWN, /* from here to LANE_OWN_LAST, a subject says what they mean */
-    LANE_OWN_LAST = LANE_OWN + 3,
+    LANE_CUSTOM, /* from here to LANE_CUSTOM_LAST, a subject says what they mean */
+    LANE_CUSTOM_LAST = LANE_CUSTOM + 3,
     LANE_STARTING,
     LANE_PAUSED,
     LANE_DOWN,
@@ -47,10 +47,10 @@ enum lane_state {
 enum bar_height { BAR_LINE = 2, BAR_LOW = 6, BAR_MEDIUM = 12, BAR_FULL = 20 };
 
 /* How a state is drawn. */
-struct lane_look {
-    const char *style; /* its class in report/report.css */
-    const char *glyph; /* in text */
-    const char *words; /* in the legend */
+struct lane_style {
+    const char *css_class; /* its class in report/report.css */
+    const char *glyph;     /* in text */
+    const char *label;     /* in the legend */
     enum bar_height height;
 };
 
@@ -62,10 +62,10 @@ enum {
     TIMELINE_APP,
     TIMELINE_LANES
 };
-enum { TIMELINE_STRETCHES_MAX = 4096, TIMELINE_MARKS_MAX = 2048, TIMELINE_BINS = 4096 };
+enum { TIMELINE_INTERVALS_MAX = 4096, TIMELINE_MARKS_MAX = 2048, TIMELINE_BINS = 4096 };
 
 /* A stretch of a lane.  It lasts until the next one begins, or the timeline ends. */
-struct lane_stretch {
+struct lane_interval {
     int64_t from_us;
     enum lane_state state;
     uint32_t detail; /* a leader's term or TERM_NONE; the bits of the nodes behind a partition */
@@ -77,7 +77,7 @@ enum mark_kind { MARK_FAULT, MARK_FAILURE };
 struct timeline_mark {
     int64_t t_us;
     enum mark_kind kind;
-    uint32_t others; /* how many later marks it stands for, too */
+    uint32_t merged_count; /* how many later marks it stands for, too */
     char label[64];
 };
 
@@ -101,9 +101,9 @@ struct timeline {
     const struct trace_header *header; /* of a run, borrowed; NULL for log files */
     struct wall_clock wall_clock;      /* only for log files */
     struct names names;
-    const char *term_word;              /* what the nodes call a term; borrowed */
+    const char *term_name;              /* what the nodes call a term; borrowed */
     int64_t end_us;                     /* the owner sets it when the run is over */
-    struct buffer lane[TIMELINE_LANES]; /* of struct lane_stretch, in the order of time */
+    struct buffer lane[TIMELINE_LANES]; /* of struct lane_interval, in the order of time */
     struct buffer marks;                /* of struct timeline_mark, likewise */
     int64_t bin_us;                     /* the width of a bin; the first begins at time 0 */
     struct write_bin bin[TIMELINE_BINS];
@@ -112,7 +112,7 @@ struct timeline {
     uint64_t app[SERIES_COUNT];  /* in all bins */
     int64_t app_from_us;         /* the time of the first of these */
     double app_baseline_per_s;   /* its successes before any fault, set by the owner; 0: unknown */
-    bool lacks_memory;           /* something could not be added */
+    bool is_out_of_memory;       /* something could not be added */
 };
 
 /* Starts an empty timeline of a run.  The header is borrowed. */
@@ -126,7 +126,7 @@ void timeline_add_time(const struct timeline *self, int64_t t_us, struct text *o
 
 /* From stretch.from_us on the lane shows this.  An earlier time than the lane's last counts as
  * that time. */
-void timeline_set(struct timeline *self, int lane, struct lane_stretch stretch);
+void timeline_set(struct timeline *self, int lane, struct lane_interval interval);
 /* Adds a mark, which must not be earlier than the last.  A long label is shortened. */
 void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind, const char *label);
 /* Counts writes that were made from first_us to last_us, at even intervals.  Lost writes have
@@ -137,7 +137,7 @@ void timeline_add_writes(struct timeline *self, int64_t first_us, int64_t last_u
 void timeline_add_app(struct timeline *self, enum app_series series, int64_t t_us, uint32_t count);
 
 /* Return the stretches of a lane, or the marks, and their number in *count. */
-const struct lane_stretch *timeline_stretches(const struct timeline *self, int lane, int *count);
+const struct lane_interval *timeline_intervals(const struct timeline *self, int lane, int *count);
 const struct timeline_mark *timeline_marks(const struct timeline *self, int *count);
 
 /* The part of a timeline that a picture shows.  It may reach beyond the end. */

@@ -45,9 +45,9 @@ enum tui_phrase {
 };
 
 /* How a node appears on every page. */
-struct node_look {
+struct node_appearance {
     enum node_status status;
-    struct look look;
+    struct appearance appearance;
     bool is_leaderless;   /* it runs, but neither leads nor has a working leader */
     const char *role;     /* a word for it; NULL: the usual one */
     const char *log_name; /* what its output is called; NULL: it is only its stderr */
@@ -59,14 +59,14 @@ struct run_title {
     char name[STRIP_TEXT_BYTES]; /* the product as the title bar has it, or "" */
     struct short_text size;      /* "": the number of nodes */
     const char *command;         /* what `name` has not told of the nodes' command */
-    const char *in_verdict;      /* in the verdict after the dashboard is left, or "" */
+    const char *verdict_name;    /* in the verdict after the dashboard is left, or "" */
 };
 
 /* The nodes that keys aim at. */
 struct key_targets {
     uint8_t leader;           /* K kills it; may be NODE_NONE */
     struct node_set minority; /* p cuts them off */
-    bool leader_can_come;     /* without a repair, so that these keys may wait for one */
+    bool can_elect_leader;    /* without a repair, so that these keys may wait for one */
 };
 
 /* What a run that is saved as a scenario needs besides its faults. */
@@ -106,7 +106,7 @@ struct subject_tui {
 
     /* These change *out, which comes filled in as usual.  The title bar has `cols` columns. */
     void (*describe_node)(const struct state *state, uint8_t node, int64_t now_us,
-                          struct node_look *out);
+                          struct node_appearance *out);
     void (*describe_title)(const struct trace_header *header, int cols, struct run_title *out);
     void (*describe_bars)(const struct view *view, struct bars *out);
 
@@ -117,7 +117,8 @@ struct subject_tui {
     /* ---- what keys do ---- */
 
     /* Chooses the nodes for K and p, where those do not follow from the roles. */
-    struct key_targets (*aim)(const struct state *state, int64_t now_us, uint8_t selected);
+    struct key_targets (*choose_targets)(const struct state *state, int64_t now_us,
+                                         uint8_t selected);
     /* Adds to the menu of f what the table of faults cannot know.  NULL: its own commands. */
     void (*offer_faults)(const struct fault_menu *menu);
     /* Sets *out to the command with which z undoes one of its own faults.  False: there is none. */
@@ -139,6 +140,7 @@ static inline const struct subject_tui *subject_tui_of(const struct subject *sub
 
 /* These return what the subject says, or else what is usual. */
 const char *subject_phrase(const struct subject *subject, enum tui_phrase phrase);
-struct node_look subject_node_look(const struct state *state, uint8_t node, int64_t now_us);
+struct node_appearance subject_node_appearance(const struct state *state, uint8_t node,
+                                               int64_t now_us);
 struct run_title subject_title(const struct trace_header *header, int cols);
 struct glyph subject_glyph(const struct subject *subject, const struct event *event);

@@ -19,11 +19,11 @@ struct tui_options {
     /* What is shown. */
     char *const *sources; /* the scenario's name or file, or the recording's */
     int source_count;
-    bool recorded;             /* sources[0] is a trace, and there is no new run */
+    bool is_replay;            /* sources[0] is a trace, and there is no new run */
     bool begins_course;        /* at the first lesson that is not done */
     const char *scenario_text; /* the lines of a scenario that has no file */
     struct settings settings;  /* they override the scenario's */
-    const char *beside;        /* a second world, as second_run_parse() reads it */
+    const char *compare;       /* a second world, as comparison_parse() reads it */
 
     /* Where it begins. */
     bool has_at;
@@ -58,7 +58,7 @@ static inline struct overwrite_policy tui_options_overwrite_policy(const struct 
         .force = self->force,
         .inputs = self->sources,
         .input_count = self->source_count,
-        .keys = self->keys,
+        .key_script = self->keys,
         .trace = self->trace,
     };
 }

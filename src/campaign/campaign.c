@@ -27,11 +27,11 @@ struct scheduler {
     struct campaign *campaign;
     struct campaign_limits limits;
     const struct executor *executor; /* NULL: in turn */
-    void *executing;                 /* what that has opened */
+    void *executor_state;            /* what that has opened */
 
     struct job *jobs; /* that have not been taken, in the order of next() */
     int job_count;
-    struct job *repeated; /* the next repeat of the last run, or NULL */
+    struct job *next_repeat; /* the next repeat of the last run, or NULL */
 
     bool has_started; /* some cluster */
     int failed_starts;
@@ -42,29 +42,29 @@ struct scheduler {
 
 /* Returns a job with a copy of the run, or with zeroes for NULL.  NULL without memory. */
 static struct job *job_new(const struct campaign *campaign, const struct campaign_run *run) {
-    struct job *self = calloc(1, sizeof *self + campaign->own_bytes);
+    struct job *self = calloc(1, sizeof *self + campaign->private_data_bytes);
     if (self == NULL)
         return NULL;
 
     if (run != NULL) {
         self->run = *run;
-        memcpy(self->own, run->own, campaign->own_bytes);
+        memcpy(self->private_data, run->private_data, campaign->private_data_bytes);
     }
 
-    self->run.own = self->own;
+    self->run.private_data = self->private_data;
     self->campaign = campaign;
-    self->holders = 1;
+    self->reference_count = 1;
     return self;
 }
 
-struct campaign_run *campaign_run_hold(struct campaign_run *run) {
-    ((struct job *)run)->holders++;
+struct campaign_run *campaign_run_retain(struct campaign_run *run) {
+    ((struct job *)run)->reference_count++;
     return run;
 }
 
 void campaign_run_release(struct campaign_run *run) {
     struct job *job = (struct job *)run;
-    if (job == NULL || --job->holders > 0)
+    if (job == NULL || --job->reference_count > 0)
         return;
 
     scratch_remove(&run->scratch);
@@ -73,7 +73,8 @@ void campaign_run_release(struct campaign_run *run) {
     free(job);
 }
 
-struct campaign_run *campaign_play_one(const struct campaign *self, const struct run_spec *spec) {
+struct campaign_run *campaign_execute_one(const struct campaign *self,
+                                          const struct run_spec *spec) {
     struct job *job = job_new(self, NULL);
     if (job == NULL)
         return NULL;
@@ -81,7 +82,7 @@ struct campaign_run *campaign_play_one(const struct campaign *self, const struct
     job->run.spec = *spec;
     job->run.is_recorded = true;
     scratch_reserve(&job->run.scratch);
-    job_play(job);
+    job_execute(job);
 
     (void)exit_code_report(job->run.result.err, &job->run.result.info);
     job->campaign = NULL;
@@ -90,35 +91,35 @@ struct campaign_run *campaign_play_one(const struct campaign *self, const struct
 
 /* Plays a copy of a simulated run into the scratch files of the run itself. */
 static enum err record_again(struct campaign_run *run, struct err_info *info) {
-    struct job *again = job_new(((struct job *)run)->campaign, run);
-    if (again == NULL)
+    struct job *rerun = job_new(((struct job *)run)->campaign, run);
+    if (rerun == NULL)
         return err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY));
 
-    again->run.is_replay = true;
-    again->run.spec.trace = NULL;
-    again->run.spec.deadline_us = 0;
-    again->run.spec.is_unwanted = NULL;
-    again->run.spec.is_known_to_fail = run->result.failure_count > 0;
-    scratch_reserve(&again->run.scratch);
-    job_play(again);
+    rerun->run.is_replay = true;
+    rerun->run.spec.trace = NULL;
+    rerun->run.spec.deadline_us = 0;
+    rerun->run.spec.is_cancelled = NULL;
+    rerun->run.spec.is_known_to_fail = run->result.failure_count > 0;
+    scratch_reserve(&rerun->run.scratch);
+    job_execute(rerun);
 
-    const bool is_same = again->run.result.cause == run->result.cause;
-    run->scratch = again->run.scratch;
-    run->result.has_scratch_trace = is_same && again->run.result.has_scratch_trace;
-    run->result.was_too_long = again->run.result.was_too_long;
-    free(again);
+    const bool is_same = rerun->run.result.cause == run->result.cause;
+    run->scratch = rerun->run.scratch;
+    run->result.has_scratch_trace = is_same && rerun->run.result.has_scratch_trace;
+    run->result.is_trace_too_large = rerun->run.result.is_trace_too_large;
+    free(rerun);
     return is_same ? ERR_NONE
                    : err_describe(info, ERR_WRITE,
                                   "%s ended differently when it was played again for its trace",
                                   run->name);
 }
 
-enum err campaign_run_need_trace(struct campaign_run *run, struct err_info *info) {
+enum err campaign_run_ensure_trace(struct campaign_run *run, struct err_info *info) {
     const enum err err = run->is_recorded ? ERR_NONE : record_again(run, info);
     run->is_recorded = true;
     if (err != ERR_NONE || run->result.has_scratch_trace)
         return err;
-    if (run->result.was_too_long)
+    if (run->result.is_trace_too_large)
         return err_describe(info, ERR_WRITE,
                             "the trace of %s is over %ld MiB (--keep DIR has no limit)", run->name,
                             run->spec.scratch_bytes_max >> 20);
@@ -130,21 +131,21 @@ enum err campaign_run_need_trace(struct campaign_run *run, struct err_info *info
 
 /* ---- ending early ---- */
 
-static bool goes_on(const struct scheduler *self) {
+static bool is_running(const struct scheduler *self) {
     return self->campaign->ending == ENDING_COMPLETE;
 }
 
 static void end_early(struct scheduler *self, enum campaign_ending ending) {
-    if (!goes_on(self))
+    if (!is_running(self))
         return;
 
     self->campaign->ending = ending;
-    if (self->executing != NULL && self->executor->interrupt != NULL)
-        self->executor->interrupt(self->executing);
+    if (self->executor_state != NULL && self->executor->interrupt != NULL)
+        self->executor->interrupt(self->executor_state);
 }
 
 static void end_on_error(struct scheduler *self, enum err err, const struct err_info *info) {
-    if (exit_code_report(err, info) != EXIT_HOLDS)
+    if (exit_code_report(err, info) != EXIT_PASS)
         end_early(self, ENDING_ERROR);
 }
 
@@ -152,7 +153,7 @@ static void check_limits(struct scheduler *self) {
     if (signals_pending() != 0 || ferror(stdout))
         end_early(self, ENDING_INTERRUPTED);
     else if (self->limits.deadline_us != 0 && clock_now_us() >= self->limits.deadline_us)
-        end_early(self, ENDING_TIME_UP);
+        end_early(self, ENDING_TIME_LIMIT);
 }
 
 /* ---- asking for runs ---- */
@@ -165,7 +166,7 @@ static struct job *new_job_or_end(struct scheduler *self, const struct campaign_
     return job;
 }
 
-static struct job *ask_campaign(struct scheduler *self) {
+static struct job *request_job(struct scheduler *self) {
     struct campaign *campaign = self->campaign;
     const struct shard_number shard = self->limits.shard;
     struct job *job = new_job_or_end(self, NULL);
@@ -174,9 +175,9 @@ static struct job *ask_campaign(struct scheduler *self) {
 
     enum campaign_next next = NEXT_SKIP;
     while (next == NEXT_SKIP) {
-        job->run.place.position = shard.index - 1 + campaign->positions_begun * shard.count;
+        job->run.order.position = shard.index - 1 + campaign->positions_started * shard.count;
         next = campaign->next(campaign, &job->run);
-        campaign->positions_begun += next == NEXT_RUN || next == NEXT_SKIP;
+        campaign->positions_started += next == NEXT_RUN || next == NEXT_SKIP;
         campaign->positions_skipped += next == NEXT_SKIP;
     }
 
@@ -185,22 +186,22 @@ static struct job *ask_campaign(struct scheduler *self) {
         return NULL;
     }
 
-    campaign->parts_begun += next == NEXT_PART;
+    campaign->parts_started += next == NEXT_PART;
     job->is_extra = next == NEXT_EXTRA;
     return job;
 }
 
 /* Returns the next repeat of the last run, or else a new run, or NULL. */
 static struct job *next_job(struct scheduler *self) {
-    struct job *job = self->repeated != NULL ? self->repeated : ask_campaign(self);
+    struct job *job = self->next_repeat != NULL ? self->next_repeat : request_job(self);
     if (job == NULL || job->is_extra || self->limits.repeats == 1)
         return job;
 
     struct campaign_run *run = &job->run;
-    const uint64_t number = run->place.repeat + 1;
-    self->repeated = number < self->limits.repeats ? new_job_or_end(self, run) : NULL;
-    if (self->repeated != NULL)
-        self->repeated->run.place.repeat = number;
+    const uint64_t number = run->order.repeat + 1;
+    self->next_repeat = number < self->limits.repeats ? new_job_or_end(self, run) : NULL;
+    if (self->next_repeat != NULL)
+        self->next_repeat->run.order.repeat = number;
 
     text_copy(run->name, sizeof run->name, text_temp("%s, run %" PRIu64, run->name, number));
     return job;
@@ -210,7 +211,7 @@ static void add_job(struct scheduler *self, struct job *job) {
     struct campaign_run *run = &job->run;
     run->spec.deadline_us = self->limits.deadline_us;
     run->spec.scratch_bytes_max = self->limits.scratch_bytes_max;
-    run->spec.is_unwanted = &job->is_unwanted;
+    run->spec.is_cancelled = &job->is_cancelled;
     run->is_recorded |= run->spec.header.engine != ENGINE_SIM;
     if (run->is_recorded)
         scratch_reserve(&run->scratch);
@@ -223,7 +224,7 @@ static void add_job(struct scheduler *self, struct job *job) {
 
     struct err_info info = { "" };
     const enum err err =
-        self->executor != NULL ? self->executor->add(self->executing, job, &info) : ERR_NONE;
+        self->executor != NULL ? self->executor->add(self->executor_state, job, &info) : ERR_NONE;
     job->has_ended = err != ERR_NONE;
     end_on_error(self, err, &info);
 }
@@ -231,11 +232,11 @@ static void add_job(struct scheduler *self, struct job *job) {
 static bool has_capacity(const struct scheduler *self) {
     return self->job_count == 0 ||
            (self->executor != NULL &&
-            self->executor->has_capacity(self->executing, self->campaign, self->job_count));
+            self->executor->has_capacity(self->executor_state, self->campaign, self->job_count));
 }
 
 static void add_jobs(struct scheduler *self) {
-    for (struct job *job; goes_on(self) && has_capacity(self) && (job = next_job(self)) != NULL;)
+    for (struct job *job; is_running(self) && has_capacity(self) && (job = next_job(self)) != NULL;)
         add_job(self, job);
 }
 
@@ -248,17 +249,18 @@ static uint64_t count_planned(const struct scheduler *self) {
     const uint64_t positions =
         campaign->count / shard.count + (shard.index <= campaign->count % shard.count);
 
-    return (positions - campaign->positions_skipped + campaign->parts_begun) * self->limits.repeats;
+    return (positions - campaign->positions_skipped + campaign->parts_started) *
+           self->limits.repeats;
 }
 
 static void describe_progress(const struct scheduler *self, struct text *out) {
     const struct campaign *campaign = self->campaign;
 
-    text_add(out, short_count(campaign->played).data);
-    if (campaign->count != CAMPAIGN_ENDLESS)
+    text_add(out, short_count(campaign->executed).data);
+    if (campaign->count != CAMPAIGN_UNBOUNDED)
         text_addf(out, " of %s", short_count(count_planned(self)).data);
     text_addf(out, " run%s done",
-              campaign->count == CAMPAIGN_ENDLESS ? plural(campaign->played) : "s");
+              campaign->count == CAMPAIGN_UNBOUNDED ? plural(campaign->executed) : "s");
     if (campaign->failed > 0)
         text_addf(out, ", %s failed", short_count(campaign->failed).data);
 }
@@ -266,11 +268,12 @@ static void describe_progress(const struct scheduler *self, struct text *out) {
 /* Returns how long the rest will take at the pace so far, or TIME_NEVER. */
 static int64_t estimate_left_us(const struct scheduler *self) {
     const struct campaign *campaign = self->campaign;
-    if (campaign->count == CAMPAIGN_ENDLESS || campaign->played == 0)
+    if (campaign->count == CAMPAIGN_UNBOUNDED || campaign->executed == 0)
         return TIME_NEVER;
 
-    const double each_us = (double)(clock_now_us() - campaign->began_us) / (double)campaign->played;
-    const double left_us = each_us * (double)(count_planned(self) - campaign->played);
+    const double per_run_us =
+        (double)(clock_now_us() - campaign->start_us) / (double)campaign->executed;
+    const double left_us = per_run_us * (double)(count_planned(self) - campaign->executed);
     return left_us < (double)TIME_NEVER ? (int64_t)left_us : TIME_NEVER;
 }
 
@@ -285,14 +288,14 @@ static void show_progress(const struct scheduler *self) {
     describe_progress(self, &line);
 
     if (self->executor == NULL || self->executor->describe_jobs == NULL) {
-        waiting_headline(line.data, time_min(left_us, estimate_left_us(self)), "");
+        waiting_set_headline(line.data, time_min(left_us, estimate_left_us(self)), "");
         return;
     }
 
     /* Long runs in parallel end in bursts, so their pace gives no estimate. */
     struct text jobs = text_local(WAITING_TASKS_BYTES);
-    self->executor->describe_jobs(self->executing, &jobs);
-    waiting_headline(line.data, left_us, jobs.data);
+    self->executor->describe_jobs(self->executor_state, &jobs);
+    waiting_set_headline(line.data, left_us, jobs.data);
 }
 
 /* ---- taking results ---- */
@@ -300,9 +303,9 @@ static void show_progress(const struct scheduler *self) {
 static void await_job(struct scheduler *self) {
     struct job *job = self->jobs;
     if (self->executor != NULL)
-        job = self->executor->collect(self->executing);
+        job = self->executor->collect(self->executor_state);
     else
-        job_play(job);
+        job_execute(job);
     if (job == NULL)
         return;
 
@@ -310,17 +313,19 @@ static void await_job(struct scheduler *self) {
     self->has_started |= job->run.result.has_started;
 }
 
-static void drop_unwanted(struct scheduler *self) {
+static void cancel_unneeded(struct scheduler *self) {
     const struct campaign *campaign = self->campaign;
-    const bool wants_none = campaign->ending == ENDING_NO_START || campaign->ending == ENDING_ERROR;
+    const bool cancels_all =
+        campaign->ending == ENDING_START_FAILED || campaign->ending == ENDING_ERROR;
 
     for (struct job *job = self->jobs; job != NULL; job = job->next) {
-        if (!wants_none && (campaign->wants == NULL || campaign->wants(campaign, &job->run)))
+        if (!cancels_all &&
+            (campaign->is_needed == NULL || campaign->is_needed(campaign, &job->run)))
             continue;
 
-        job->is_unwanted = true;
+        job->is_cancelled = true;
         if (!job->has_ended && self->executor != NULL && self->executor->cancel != NULL) {
-            self->executor->cancel(self->executing, job);
+            self->executor->cancel(self->executor_state, job);
             job->has_ended = true;
         }
     }
@@ -341,37 +346,37 @@ static void print_output(struct scheduler *self, const struct job *job) {
 }
 
 /* To drop a run that has missed a limit would let the others pass without it. */
-static void leave_in_doubt(struct run_result *result) {
+static void mark_inconclusive(struct run_result *result) {
     result->cause = result->verdict.cause = CAUSE_BUSY_MACHINE;
     result->verdict.exit = EXIT_INCONCLUSIVE;
 }
 
-static void hand_over(struct scheduler *self, struct job *job) {
+static void deliver_result(struct scheduler *self, struct job *job) {
     struct campaign *campaign = self->campaign;
     struct run_result *result = &job->run.result;
     if (result->cause == CAUSE_INTERRUPTED && signals_pending() != 0)
         result->verdict.exit = EXIT_SIGNAL_BASE + signals_pending();
-    else if (result->cause == CAUSE_INTERRUPTED && result->is_in_doubt)
-        leave_in_doubt(result);
-    else if (result->cause == CAUSE_INTERRUPTED && !goes_on(self))
+    else if (result->cause == CAUSE_INTERRUPTED && result->is_uncertain)
+        mark_inconclusive(result);
+    else if (result->cause == CAUSE_INTERRUPTED && !is_running(self))
         return;
 
-    campaign->played += !job->is_extra;
+    campaign->executed += !job->is_extra;
     campaign->failed += !job->is_extra && result->verdict.exit == EXIT_VIOLATED;
     print_output(self, job);
-    campaign->take(campaign, &job->run);
+    campaign->on_result(campaign, &job->run);
 
     if (!self->has_started && ++self->failed_starts == FAILED_STARTS_MAX)
-        end_early(self, ENDING_NO_START);
-    if (job->is_last)
+        end_early(self, ENDING_START_FAILED);
+    if (job->is_fatal)
         end_early(self, ENDING_ERROR);
-    drop_unwanted(self);
+    cancel_unneeded(self);
 }
 
 /* Removes a job whose turn has come from the list, and returns it; or NULL. */
 static struct job *pop_ended(struct scheduler *self) {
     struct job **link = &self->jobs;
-    while (self->campaign->takes_any_order && *link != NULL && !(*link)->has_ended)
+    while (self->campaign->accepts_any_order && *link != NULL && !(*link)->has_ended)
         link = &(*link)->next;
 
     struct job *job = *link;
@@ -383,7 +388,7 @@ static struct job *pop_ended(struct scheduler *self) {
     return job;
 }
 
-static void play_all(struct scheduler *self) {
+static void execute_all(struct scheduler *self) {
     check_limits(self);
 
     for (add_jobs(self); self->jobs != NULL; add_jobs(self)) {
@@ -392,14 +397,14 @@ static void play_all(struct scheduler *self) {
         check_limits(self);
 
         for (struct job *job; (job = pop_ended(self)) != NULL;) {
-            if (job->has_result && !job->is_unwanted)
-                hand_over(self, job);
+            if (job->has_result && !job->is_cancelled)
+                deliver_result(self, job);
             campaign_run_release(&job->run);
         }
     }
 }
 
-void campaign_play(struct campaign *campaign, const struct campaign_limits *limits) {
+void campaign_execute(struct campaign *campaign, const struct campaign_limits *limits) {
     struct scheduler self = { campaign, *limits, .executor = limits->executor[campaign->mode] };
     if (limits->shard.count == 0)
         self.limits.shard = (struct shard_number){ 1, 1 };
@@ -408,20 +413,20 @@ void campaign_play(struct campaign *campaign, const struct campaign_limits *limi
 
     struct err_info info = { "" };
     campaign->ending = ENDING_COMPLETE;
-    if (campaign->began_us == 0)
-        campaign->began_us = clock_now_us();
+    if (campaign->start_us == 0)
+        campaign->start_us = clock_now_us();
 
     signals_install();
     if (self.executor != NULL)
-        end_on_error(&self, self.executor->open(limits, &self.executing, &info), &info);
+        end_on_error(&self, self.executor->open(limits, &self.executor_state, &info), &info);
 
-    play_all(&self);
+    execute_all(&self);
 
-    waiting_end_headline();
-    if (self.executor != NULL && self.executing != NULL)
-        self.executor->close(self.executing);
-    free(self.repeated);
+    waiting_clear_headline();
+    if (self.executor != NULL && self.executor_state != NULL)
+        self.executor->close(self.executor_state);
+    free(self.next_repeat);
 
-    const bool has_rest = !goes_on(&self) && campaign->count != CAMPAIGN_ENDLESS;
-    campaign->unplayed = has_rest ? count_planned(&self) - campaign->played : 0;
+    const bool has_remaining = !is_running(&self) && campaign->count != CAMPAIGN_UNBOUNDED;
+    campaign->remaining = has_remaining ? count_planned(&self) - campaign->executed : 0;
 }

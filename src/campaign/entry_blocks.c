@@ -26,7 +26,7 @@ static void add_store(struct document *document, enum block_kind kind, const str
     const bool is_ascii = document->is_ascii || (kind == BLOCK_LINES && !print_is_unicode());
     struct text line = text_local(500);
     summary_describe_store(&entry->store, is_ascii ? SUMMARY_ASCII : 0, &line);
-    if (summary_hides_claims(&entry->store)) {
+    if (summary_has_excess_claims(&entry->store)) {
         text_add(&line, "; ");
         summary_describe_claims(&entry->store, &line);
     }
@@ -36,22 +36,23 @@ static void add_store(struct document *document, enum block_kind kind, const str
 
 void entry_blocks_add(struct document *document, const struct entry *entry,
                       enum audience audience) {
-    document_add_toned(document, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
-                       entry_verdict_word(entry), entry->name, entry->reason);
+    document_add_with_tone(document, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
+                           entry_verdict_word(entry), entry->name, entry->reason);
     if (entry->is_measured)
-        add_lines(document,
-                  print_numbers(&entry->summary, document->is_ascii ? SUMMARY_ASCII : 0).data);
+        add_lines(
+            document,
+            print_format_metrics(&entry->summary, document->is_ascii ? SUMMARY_ASCII : 0).data);
     add_store(document, BLOCK_LINES, entry);
 
-    add_lines(document, entry->remarks);
+    add_lines(document, entry->notes);
     if (audience >= FOR_VERBOSE)
         add_lines(document, entry->details);
     add_lines(document, entry->advice);
-    add_lines(document, entry->story);
-    add_lines(document, entry->quotes);
+    add_lines(document, entry->incident);
+    add_lines(document, entry->log_excerpts);
 
-    if (entry->exit != EXIT_HOLDS && entry->repeat[0] != '\0')
-        document_add(document, BLOCK_LINES, "to repeat: %s", entry->repeat);
+    if (entry->exit != EXIT_PASS && entry->repeat_command[0] != '\0')
+        document_add(document, BLOCK_LINES, "to repeat: %s", entry->repeat_command);
 }
 
 void entry_blocks_add_setup(struct document *document, const struct results *results) {
@@ -71,27 +72,27 @@ static void add_verdict(struct document *document, const struct entry *entry) {
     struct text line = text_local(4000);
     for (const char *at = entry->advice; results_next_line(&at, &line);)
         document_add(document, BLOCK_PARAGRAPH, "%s", line.data);
-    add_lines(document, entry->quotes);
+    add_lines(document, entry->log_excerpts);
 }
 
-static void add_repetition(struct document *document, const struct results *results,
-                           const struct entry *entry) {
-    struct trace_header in_force = entry->record->header;
-    const struct trace_header *header = &in_force;
+static void add_repeat_instructions(struct document *document, const struct results *results,
+                                    const struct entry *entry) {
+    struct trace_header effective = entry->record->header;
+    const struct trace_header *header = &effective;
     if (entry->record->state.has_new_timers)
-        in_force.elect.timers = entry->record->state.elect.timers;
+        effective.elect.timers = entry->record->state.elect.timers;
 
-    if (entry->source == NULL && entry->repeat[0] == '\0') {
-        repeat_add_recorded(document, entry->record);
+    if (entry->source == NULL && entry->repeat_command[0] == '\0') {
+        reproduce_add_recorded(document, entry->record);
         return;
     }
 
     if (entry->source != NULL)
-        repeat_add_scenario(document, results->line, entry->source, entry->configuration,
-                            entry->scenario, header);
+        reproduce_add_scenario(document, results->command_line, entry->source, entry->configuration,
+                               entry->scenario, header);
     else
-        repeat_add_command(document, entry->repeat, NULL);
-    repeat_add_remark(document, header);
+        reproduce_add_command(document, entry->repeat_command, NULL);
+    reproduce_add_note(document, header);
 }
 
 void entry_blocks_add_section(struct document *document, const struct results *results,
@@ -102,20 +103,20 @@ void entry_blocks_add_section(struct document *document, const struct results *r
         return;
     }
 
-    document->adds_minor = entry->exit == EXIT_HOLDS;
+    document->adds_minor = entry->exit == EXIT_PASS;
     document_add(document, BLOCK_HEADING, "%s", entry->name);
     sections_add_broken_rules(document, record->header.elect.broken);
     add_verdict(document, entry);
-    sections_add_numbers_line(document, &entry->summary, &record->header);
+    sections_add_metrics_line(document, &entry->summary, &record->header);
     add_store(document, BLOCK_PARAGRAPH, entry);
     sections_add_timeline(document, record, time_max(record->timeline.end_us, entry->axis_us));
-    sections_add_folded_course(document, record);
+    sections_add_folded_history(document, record);
 
     document_add(document, BLOCK_FOLD, "How to repeat it, and the settings");
-    document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&record->header).about);
-    add_repetition(document, results, entry);
+    document_add(document, BLOCK_PARAGRAPH, "%s", phrases_of(&record->header).description);
+    add_repeat_instructions(document, results, entry);
     sections_add_settings_table(document, record);
-    sections_add_unjudged(document, &entry->unjudged);
+    sections_add_unchecked(document, &entry->unchecked);
     document_add(document, BLOCK_FOLD_END, "%s", "");
     document->adds_minor = false;
 }
@@ -135,18 +136,18 @@ void entry_blocks_add_report(struct document *document, const struct results *re
     sections_add_run_title(document, &record->header);
     add_verdict(document, entry);
     if (record->header.engine == ENGINE_CHECK) {
-        add_lines(document, entry->remarks);
-        add_lines(document, entry->story);
+        add_lines(document, entry->notes);
+        add_lines(document, entry->incident);
     } else {
-        sections_add_numbers(document, &entry->summary, &record->header);
+        sections_add_metrics(document, &entry->summary, &record->header);
     }
     if (entry->has_store)
-        sections_add_store_numbers(document, &entry->store, &record->header);
-    sections_add_course(document, record);
+        sections_add_store_metrics(document, &entry->store, &record->header);
+    sections_add_history(document, record);
 
     document_add(document, BLOCK_HEADING, "How to repeat it");
-    add_repetition(document, results, entry);
+    add_repeat_instructions(document, results, entry);
     document_add(document, BLOCK_HEADING, "Versions and settings");
     sections_add_settings_table(document, record);
-    sections_add_unjudged(document, &entry->unjudged);
+    sections_add_unchecked(document, &entry->unchecked);
 }

@@ -5,15 +5,15 @@
 #include "campaign/run.h"
 #include "campaign/scratch.h"
 
-void job_play(struct job *self) {
+void job_execute(struct job *self) {
     const struct campaign *campaign = self->campaign;
     struct campaign_run *run = &self->run;
 
     scratch_prepare(&run->scratch, &run->spec);
-    if (campaign->play != NULL)
-        campaign->play(campaign, run);
+    if (campaign->execute != NULL)
+        campaign->execute(campaign, run);
     else
-        run_play(&run->spec, NULL, &run->result);
+        run_execute(&run->spec, NULL, &run->result);
 
     self->has_result = true;
 }

@@ -19,10 +19,11 @@
 
 static void expect_violation(struct monitor *monitor, const struct event *violation,
                              const struct event *cause) {
-    if (violation->property == PROPERTY_N1 && cause->kind == EVENT_ERROR && cause->ended)
-        monitor->may_end = set_with(monitor->may_end, cause->node);
+    if (violation->property == PROPERTY_NODE_PROTOCOL && cause->kind == EVENT_ERROR &&
+        cause->has_exited)
+        monitor->may_exit = set_with(monitor->may_exit, cause->node);
     else
-        monitor->expected |= UINT32_C(1) << violation->property;
+        monitor->expected_violations |= UINT32_C(1) << violation->property;
 }
 
 /* A livelock shows only on the graph of all states, so the model checker is believed. */
@@ -32,18 +33,19 @@ static void adopt_livelock(struct monitor *monitor, const struct event *event) {
 
     struct violation livelock = { .property = (enum property)event->property, .t_us = event->t_us };
     memcpy(livelock.detail, event->detail, sizeof livelock.detail);
-    if (property_is_liveness(livelock.property) && monitor->state.broken[livelock.property] == 0)
-        monitor_violation(monitor, &livelock);
+    if (property_is_liveness(livelock.property) &&
+        monitor->state.violation_counts[livelock.property] == 0)
+        monitor_add_violation(monitor, &livelock);
 }
 
 /* Judges *next, and replaces it by the event after its violations.  Returns as trace_source_next().
  */
-static enum engine_answer judge_next(struct rejudge *self, struct event *next, enum err *err,
+static enum engine_status check_next(struct recheck *self, struct event *next, enum err *err,
                                      struct err_info *info) {
     const struct event event = *next;
     struct event last;
     uint64_t last_line;
-    enum engine_answer answer;
+    enum engine_status status;
 
     self->line = self->source->lines.line_no;
     do {
@@ -52,17 +54,17 @@ static enum engine_answer judge_next(struct rejudge *self, struct event *next, e
         self->events++;
         if (last.kind == EVENT_VIOLATION && last.expected)
             expect_violation(self->monitor, &last, &event);
-        answer = trace_source_next(self->source, next, err, info);
-    } while (answer == ENGINE_EVENT && next->kind == EVENT_VIOLATION);
+        status = trace_source_next(self->source, next, err, info);
+    } while (status == ENGINE_EVENT && next->kind == EVENT_VIOLATION);
 
     if (event.kind != EVENT_VIOLATION)
         monitor_event(self->monitor, &event);
 
     /* No event is the cause of a deadline that has passed. */
     self->line = last_line;
-    (void)monitor_time(self->monitor, last.t_us);
+    (void)monitor_check_deadlines(self->monitor, last.t_us);
     adopt_livelock(self->monitor, &last);
-    return answer;
+    return status;
 }
 
 /* Violations and the exit code are not compared: they depend on options and on signals. */
@@ -70,7 +72,7 @@ static enum err check_counts(const struct trace_source *source, const struct tra
                              struct err_info *info) {
     const struct trace_verdict *stated = &source->verdict;
     const struct {
-        const char *what;
+        const char *name;
         uint64_t stated, counted;
     } counts[] = {
         { "events", stated->events, counted->events },
@@ -87,27 +89,27 @@ static enum err check_counts(const struct trace_source *source, const struct tra
         if (counts[i].stated == counts[i].counted)
             continue;
 
-        err_info_describe(info, "the verdict counts %" PRIu64 " %s, but the trace has %" PRIu64,
-                          counts[i].stated, counts[i].what, counts[i].counted);
-        return lines_refuse(&source->lines, 1, info->text, info);
+        err_info_set(info, "the verdict counts %" PRIu64 " %s, but the trace has %" PRIu64,
+                     counts[i].stated, counts[i].name, counts[i].counted);
+        return lines_error(&source->lines, 1, info->text, info);
     }
 
     return ERR_NONE;
 }
 
-enum err rejudge_all(struct rejudge *self, struct err_info *info) {
+enum err recheck_all(struct recheck *self, struct err_info *info) {
     struct event event;
     enum err err;
-    enum engine_answer answer = trace_source_next(self->source, &event, &err, info);
-    while (answer == ENGINE_EVENT)
-        answer = judge_next(self, &event, &err, info);
+    enum engine_status status = trace_source_next(self->source, &event, &err, info);
+    while (status == ENGINE_EVENT)
+        status = check_next(self, &event, &err, info);
 
     if (self->source->verdict.end_us > self->source->t_us)
-        (void)monitor_time(self->monitor, self->source->verdict.end_us);
+        (void)monitor_check_deadlines(self->monitor, self->source->verdict.end_us);
 
     struct trace_verdict *counts = &self->monitor->verdict;
     counts->events = self->events;
-    counts->is_cut_short = self->source->verdict.is_cut_short;
+    counts->ended_early = self->source->verdict.ended_early;
     counts->expectations_unreached = self->source->verdict.expectations_unreached;
     return err == ERR_NONE ? check_counts(self->source, counts, info) : err;
 }

@@ -8,7 +8,7 @@
 #include "core/checker/monitor.h"
 #include "runtime/session/trace_source.h"
 
-struct rejudge {
+struct recheck {
     struct trace_source *source;
     struct monitor *monitor;
     uint64_t line;   /* of the event that is being judged */
@@ -17,4 +17,4 @@ struct rejudge {
 
 /* Reads the trace to its end.  Errors as trace_source_next(), and ERR_TRACE if its last line shows
  * that others were lost or added. */
-enum err rejudge_all(struct rejudge *self, struct err_info *info);
+enum err recheck_all(struct recheck *self, struct err_info *info);

@@ -31,70 +31,72 @@ static void note_error(struct reporter *self, enum err err, const struct err_inf
 int reporter_open(struct reporter *self, const struct results_kind *kind,
                   const struct reporter_request *request) {
     const struct report_request *report = &request->report;
-    *self =
-        (struct reporter){ .request = *request,
-                           .keep = { .wanted = request->keep, .overwrite = report->overwrite } };
+    *self = (struct reporter){ .request = *request,
+                               .save = { .requested_path = request->save_path,
+                                         .overwrite = report->overwrite } };
     results_init(&self->results, kind);
 
-    const int refusal = report_files_check(report);
-    if (refusal != EXIT_HOLDS)
-        return refusal;
+    const int check_exit = report_files_check(report);
+    if (check_exit != EXIT_PASS)
+        return check_exit;
 
     struct err_info info;
-    if (request->keep != NULL && output_try_folder(request->keep, &info) != ERR_NONE)
+    if (request->save_path != NULL &&
+        output_check_folder_writable(request->save_path, &info) != ERR_NONE)
         return exit_code_report(ERR_WRITE, &info);
 
-    self->results.line = &self->request.report.line;
-    self->results.command = results_command(&self->results, &(struct line_changes){ 0 });
+    self->results.command_line = &self->request.report.line;
+    self->results.command = results_command(&self->results, &(struct command_line_edits){ 0 });
     if (request->shard.count > 0)
         self->results.shard = request->shard;
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 /* Prints a document, and frees it. */
 static void print_document(struct reporter *self, struct document *document) {
     FILE *out = self->request.out;
-    self->results.lacks_memory |= document->lacks_memory;
+    self->results.is_out_of_memory |= document->is_out_of_memory;
 
-    if (document->first != NULL && !document->lacks_memory) {
+    if (document->first != NULL && !document->is_out_of_memory) {
         waiting_erase();
         terminal_write(document, out);
         (void)fflush(out);
-        output_note(out);
+        output_record_error(out);
     }
 
     document_free(document);
 }
 
-void reporter_introduce(struct reporter *self) {
+void reporter_print_header(struct reporter *self) {
     struct document document = { 0 };
-    if (self->request.format == RESULTS_TEXT && self->results.kind->introduce != NULL)
-        self->results.kind->introduce(&self->results, &document);
+    if (self->request.format == RESULTS_TEXT && self->results.kind->describe_header != NULL)
+        self->results.kind->describe_header(&self->results, &document);
     print_document(self, &document);
 }
 
 /* ---- each entry ---- */
 
-static void announce(struct reporter *self, const struct entry *entry) {
+static void print_entry(struct reporter *self, const struct entry *entry) {
     const struct results *results = &self->results;
-    if (self->request.format != RESULTS_TEXT || results->kind->announce == NULL)
+    if (self->request.format != RESULTS_TEXT || results->kind->describe_entry == NULL)
         return;
 
     struct document document = { 0 };
-    results->kind->announce(results, entry, self->request.audience, &document);
+    results->kind->describe_entry(results, entry, self->request.audience, &document);
     print_document(self, &document);
 }
 
 /* Serves --trace and --report with the run that now stands for its group. */
-static enum err show_run(const struct reporter_request *request, struct entry *entry,
-                         struct campaign_run *run, struct err_info *info) {
-    const enum err err = request->report.path_count > 0 ? keep_record(entry, run, info) : ERR_NONE;
+static enum err export_run(const struct reporter_request *request, struct entry *entry,
+                           struct campaign_run *run, struct err_info *info) {
+    const enum err err =
+        request->report.path_count > 0 ? save_load_record(entry, run, info) : ERR_NONE;
     if (err != ERR_NONE || request->trace == NULL || run->spec.trace != NULL)
         return err;
 
     struct text path = text_local(PATH_MAX);
     output_trace_name(request->trace, entry->group, &path);
-    return keep_trace(run, request->report.overwrite, path.data, info);
+    return save_trace(run, request->report.overwrite, path.data, info);
 }
 
 /* What an error, a signal or a closed stdout has ended cannot be played again. */
@@ -106,30 +108,30 @@ static bool can_have_trace(const struct run_result *result) {
            (result->err == ERR_NONE && result->cause != CAUSE_INTERRUPTED);
 }
 
-static void keep_wanted(struct reporter *self, struct entry *entry, struct campaign_run *run) {
-    const bool is_shown = results_is_worst_so_far(&self->results, entry);
+static void save_requested(struct reporter *self, struct entry *entry, struct campaign_run *run) {
+    const bool is_worst = results_is_worst_so_far(&self->results, entry);
     const bool has_failed = entry->exit == EXIT_VIOLATED && !entry->is_skipped;
     const bool had_record = entry->record != NULL;
     struct err_info info = { "" };
 
-    if (self->request.keep != NULL || (is_shown && has_failed))
-        keep_run(&self->keep, &self->results, entry, run);
+    if (self->request.save_path != NULL || (is_worst && has_failed))
+        save_run(&self->save, &self->results, entry, run);
 
-    if (is_shown) {
-        note_error(self, show_run(&self->request, entry, run, &info), &info);
+    if (is_worst) {
+        note_error(self, export_run(&self->request, entry, run, &info), &info);
     } else if (!had_record) {
         run_record_free(entry->record);
         entry->record = NULL;
     }
 }
 
-void reporter_take(struct reporter *self, struct entry *entry, struct campaign_run *run) {
+void reporter_add(struct reporter *self, struct entry *entry, struct campaign_run *run) {
     if (entry == NULL)
         return;
 
-    announce(self, entry);
+    print_entry(self, entry);
     if (run != NULL && can_have_trace(&run->result))
-        keep_wanted(self, entry, run);
+        save_requested(self, entry, run);
 }
 
 /* ---- the end ---- */
@@ -156,11 +158,11 @@ static void print_results(struct reporter *self) {
     }
 
     (void)fflush(out);
-    output_note(out);
+    output_record_error(out);
 }
 
 static void write_reports(struct reporter *self) {
-    const bool has_folder = self->keep.folder[0] != '\0';
+    const bool has_folder = self->save.path[0] != '\0';
     if (!has_folder && self->request.report.path_count == 0)
         return;
 
@@ -169,39 +171,40 @@ static void write_reports(struct reporter *self) {
     self->error_exit =
         exit_code_worse(self->error_exit, report_files_write(&self->request.report, &report));
     if (has_folder)
-        keep_report(&self->keep, &report, self->results.shard);
+        save_campaign_report(&self->save, &report, self->results.shard);
     document_free(&report);
 }
 
-static void print_kept(const struct reporter *self) {
+static void print_saved(const struct reporter *self) {
     const struct results *results = &self->results;
     FILE *out = self->request.format == RESULTS_TEXT ? self->request.out : stderr;
 
-    if (self->keep.err != ERR_NONE)
+    if (self->save.err != ERR_NONE)
         print(stderr, "ringleader: %s is kept: %s\n",
-              results->kept[0] != '\0' ? "not everything" : "nothing",
-              self->keep.info.text[0] != '\0' ? self->keep.info.text : err_text(self->keep.err));
-    if (results->kept[0] == '\0')
+              results->saved_folders[0] != '\0' ? "not everything" : "nothing",
+              self->save.info.text[0] != '\0' ? self->save.info.text : err_text(self->save.err));
+    if (results->saved_folders[0] == '\0')
         return;
 
     struct text folder = text_local(PATH_MAX);
     const char *before = "Kept in ";
-    for (const char *at = results->kept; results_next_line(&at, &folder); before = ", ")
+    for (const char *at = results->saved_folders; results_next_line(&at, &folder); before = ", ")
         print(out, "%s%s", before, folder.data);
-    print(out, ".%s%s\n", results->show[0] != '\0' ? " To see the failure: " : "", results->show);
+    print(out, ".%s%s\n", results->show_command[0] != '\0' ? " To see the failure: " : "",
+          results->show_command);
 }
 
 static int finish(struct reporter *self) {
     if (!ferror(stdout))
         print_results(self);
     write_reports(self);
-    print_kept(self);
-    if (self->results.lacks_memory)
+    print_saved(self);
+    if (self->results.is_out_of_memory)
         note_error(self, ERR_NO_MEMORY, NULL);
 
     const int exit = exit_code_worse(self->results.exit, self->error_exit);
     if (exit != self->results.exit && self->request.format == RESULTS_TEXT)
-        print(self->request.out, "%s the output is incomplete\n", verdict_word(exit));
+        print(self->request.out, "%s the output is incomplete\n", verdict_label(exit));
 
     results_free(&self->results);
     return exit;
@@ -212,18 +215,18 @@ int reporter_close(struct reporter *self) {
     return finish(self);
 }
 
-int reporter_retell(struct results *saved, const struct reporter_request *request) {
-    const int refusal = report_files_check(&request->report);
-    if (refusal != EXIT_HOLDS) {
+int reporter_print_loaded(struct results *saved, const struct reporter_request *request) {
+    const int check_exit = report_files_check(&request->report);
+    if (check_exit != EXIT_PASS) {
         results_free(saved);
-        return refusal;
+        return check_exit;
     }
 
     struct reporter self = { .results = *saved, .request = *request };
     results_init(saved, saved->kind);
     results_conclude(&self.results, 0);
-    reporter_introduce(&self);
+    reporter_print_header(&self);
     for (size_t i = 0; i < self.results.count; i++)
-        announce(&self, self.results.entry[i]);
+        print_entry(&self, self.results.entry[i]);
     return finish(&self);
 }

@@ -24,7 +24,7 @@ struct allocation {
 static void *allocate(struct results *self, size_t bytes) {
     struct allocation *allocation = malloc(sizeof *allocation + bytes);
     if (allocation == NULL) {
-        self->lacks_memory = true;
+        self->is_out_of_memory = true;
         return NULL;
     }
 
@@ -35,8 +35,8 @@ static void *allocate(struct results *self, size_t bytes) {
 
 void results_init(struct results *self, const struct results_kind *kind) {
     *self = (struct results){ .kind = kind, .version = program_version, .shard = { 1, 1 } };
-    self->subject = self->command = self->missing = self->reason = "";
-    self->setup = self->notes = self->kept = self->show = "";
+    self->subject = self->command = self->missing_shards = self->reason = "";
+    self->setup = self->notes = self->saved_folders = self->show_command = "";
 
     for (int i = 0; i < PROPERTY_COUNT; i++)
         self->unchecked[i] = "";
@@ -63,9 +63,9 @@ const char *results_copy(struct results *self, const char *string) {
     return copy != NULL ? memcpy(copy, string, bytes) : "";
 }
 
-const char *results_command(struct results *self, const struct line_changes *changes) {
+const char *results_command(struct results *self, const struct command_line_edits *changes) {
     struct text command = text_local(COMMAND_LINE_BYTES);
-    command_line_repeat(self->line, changes, &command);
+    command_line_format(self->command_line, changes, &command);
     return results_copy(self, command.data);
 }
 
@@ -74,7 +74,7 @@ bool results_next_line(const char **lines, struct text *line) {
         return false;
 
     const size_t bytes = strcspn(*lines, "\n");
-    *line = text_in(line->data, line->bytes);
+    *line = text_init(line->data, line->capacity);
     text_add_n(line, *lines, bytes);
     *lines += bytes + ((*lines)[bytes] == '\n');
     return true;
@@ -84,7 +84,7 @@ const char *entry_verdict_word(const struct entry *self) {
     if (self->is_skipped)
         return "SKIP";
 
-    return self->cause == CAUSE_CUT_TRACE ? "CUT" : verdict_word(self->exit);
+    return self->cause == CAUSE_TRUNCATED_TRACE ? "CUT" : verdict_label(self->exit);
 }
 
 /* ---- adding ---- */
@@ -92,7 +92,7 @@ const char *entry_verdict_word(const struct entry *self) {
 static bool append(struct results *self, struct entry *entry) {
     struct entry **all = realloc(self->entry, (self->count + 1) * sizeof(struct entry *));
     if (all == NULL) {
-        self->lacks_memory = true;
+        self->is_out_of_memory = true;
         return false;
     }
 
@@ -109,30 +109,30 @@ struct entry *results_add(struct results *self, const char *name, const char *gr
     *entry = (struct entry){ .name = results_copy(self, name),
                              .group = results_copy(self, group),
                              .summary = summary_unmeasured() };
-    entry->reason = entry->remarks = entry->details = entry->story = entry->advice = "";
-    entry->quotes = "";
-    entry->label = entry->repeat = entry->facts = entry->saved = "";
+    entry->reason = entry->notes = entry->details = entry->incident = entry->advice = "";
+    entry->log_excerpts = "";
+    entry->label = entry->repeat_command = entry->extra_json = entry->loaded_json = "";
     return append(self, entry) ? entry : NULL;
 }
 
-static bool has_line(const struct text *lines, const char *wanted, size_t wanted_bytes) {
+static bool has_line(const struct text *lines, const char *target, size_t target_bytes) {
     for (const char *at = lines->data, *end = at + lines->length; at < end;) {
         size_t bytes;
         const char *line = text_next_line(&at, end, &bytes);
-        if (bytes == wanted_bytes && memcmp(line, wanted, bytes) == 0)
+        if (bytes == target_bytes && memcmp(line, target, bytes) == 0)
             return true;
     }
 
     return false;
 }
 
-void results_add_lines(struct results *self, const char **lines, const char *more) {
+void results_add_lines(struct results *self, const char **lines, const char *new_lines) {
     struct text all = text_local(LINES_BYTES);
     text_add(&all, *lines);
 
-    for (const char *end = more + strlen(more); more < end;) {
+    for (const char *end = new_lines + strlen(new_lines); new_lines < end;) {
         size_t bytes;
-        const char *line = text_next_line(&more, end, &bytes);
+        const char *line = text_next_line(&new_lines, end, &bytes);
         if (bytes > 0 && !has_line(&all, line, bytes)) {
             text_add_n(&all, line, bytes);
             text_add_char(&all, '\n');
@@ -143,33 +143,35 @@ void results_add_lines(struct results *self, const char **lines, const char *mor
         *lines = results_copy(self, all.data);
 }
 
-static void intersect_unchecked(struct results *self, const char *const why[PROPERTY_COUNT]) {
+static void intersect_unchecked(struct results *self, const char *const reasons[PROPERTY_COUNT]) {
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (!self->has_checked || why[i][0] == '\0')
-            self->unchecked[i] = why[i];
+        if (!self->has_checked || reasons[i][0] == '\0')
+            self->unchecked[i] = reasons[i];
     }
 
     self->has_checked = true;
 }
 
-void results_add_checked(struct results *self, const struct unjudged *unjudged) {
-    const char *why[PROPERTY_COUNT];
+void results_add_checked(struct results *self, const struct unchecked *unchecked) {
+    const char *reasons[PROPERTY_COUNT];
     for (int i = 0; i < PROPERTY_COUNT; i++)
-        why[i] = unjudged->why[i] != UNJUDGED_NOT ? unjudged_words(unjudged, unjudged->why[i]) : "";
+        reasons[i] = unchecked->reason[i] != UNCHECKED_NONE
+                         ? unchecked_text(unchecked, unchecked->reason[i])
+                         : "";
 
-    intersect_unchecked(self, why);
+    intersect_unchecked(self, reasons);
 }
 
 void results_add_campaign(struct results *self, const struct campaign *campaign) {
-    const bool is_complete = campaign->ending == ENDING_TIME_UP && campaign->unplayed == 0;
+    const bool is_complete = campaign->ending == ENDING_TIME_LIMIT && campaign->remaining == 0;
 
-    self->played += campaign->played;
-    self->unplayed += campaign->unplayed;
+    self->executed += campaign->executed;
+    self->remaining += campaign->remaining;
     if (!is_complete && campaign->ending > self->ending)
         self->ending = campaign->ending;
 }
 
-static void absorb_totals(struct results *self, const struct results *shard) {
+static void merge_totals(struct results *self, const struct results *shard) {
     for (int i = 0; i < RESULTS_TOTALS_MAX; i++) {
         int64_t *total = &self->total[i];
         if (self->kind->total[i].rule == TOTAL_IS_SUM)
@@ -180,19 +182,19 @@ static void absorb_totals(struct results *self, const struct results *shard) {
             *total = shard->total[i];
     }
 
-    self->played += shard->played;
-    self->unplayed += shard->unplayed;
+    self->executed += shard->executed;
+    self->remaining += shard->remaining;
     if (shard->ending > self->ending)
         self->ending = shard->ending;
 }
 
-void results_absorb(struct results *self, struct results *shard) {
-    absorb_totals(self, shard);
+void results_merge(struct results *self, struct results *shard) {
+    merge_totals(self, shard);
     results_add_lines(self, &self->setup, shard->setup);
     results_add_lines(self, &self->notes, shard->notes);
-    results_add_lines(self, &self->kept, shard->kept);
-    if (self->show[0] == '\0')
-        self->show = shard->show;
+    results_add_lines(self, &self->saved_folders, shard->saved_folders);
+    if (self->show_command[0] == '\0')
+        self->show_command = shard->show_command;
     if (shard->has_checked)
         intersect_unchecked(self, shard->unchecked);
 
@@ -228,11 +230,11 @@ bool results_is_worst_so_far(const struct results *self, const struct entry *ent
 }
 
 bool results_are_complete(const struct results *self) {
-    return self->ending == ENDING_COMPLETE && self->missing[0] == '\0';
+    return self->ending == ENDING_COMPLETE && self->missing_shards[0] == '\0';
 }
 
 int results_worst_exit(const struct results *self) {
-    int exit = EXIT_HOLDS;
+    int exit = EXIT_PASS;
     for (size_t i = 0; i < self->count; i++) {
         if (!self->entry[i]->is_skipped)
             exit = exit_code_worse(exit, self->entry[i]->exit);
@@ -249,31 +251,31 @@ size_t results_count_exit(const struct results *self, int exit) {
     return count;
 }
 
-static int by_place(const void *a, const void *b) {
+static int compare_entries(const void *a, const void *b) {
     const struct entry *one = *(struct entry *const *)a, *other = *(struct entry *const *)b;
 
-    if (one->place.position != other->place.position)
-        return one->place.position < other->place.position ? -1 : 1;
-    if (one->place.part != other->place.part)
-        return one->place.part < other->place.part ? -1 : 1;
-    if (one->place.repeat != other->place.repeat)
-        return one->place.repeat < other->place.repeat ? -1 : 1;
+    if (one->order.position != other->order.position)
+        return one->order.position < other->order.position ? -1 : 1;
+    if (one->order.part != other->order.part)
+        return one->order.part < other->order.part ? -1 : 1;
+    if (one->order.repeat != other->order.repeat)
+        return one->order.repeat < other->order.repeat ? -1 : 1;
     return strcmp(one->name, other->name);
 }
 
-static void describe_gap(const struct results *self, struct text *out) {
-    static const char *const endings[CAMPAIGN_ENDINGS] = {
-        [ENDING_TIME_UP] = "the time was up",
+static void describe_incomplete(const struct results *self, struct text *out) {
+    static const char *const endings[CAMPAIGN_ENDING_COUNT] = {
+        [ENDING_TIME_LIMIT] = "the time was up",
         [ENDING_INTERRUPTED] = "interrupted",
-        [ENDING_NO_START] = "no cluster has started",
+        [ENDING_START_FAILED] = "no cluster has started",
         [ENDING_ERROR] = "ended by an error",
     };
 
-    if (self->missing[0] != '\0')
-        text_addf(out, "shards that are missing or incomplete: %s; ", self->missing);
-    else if (self->unplayed > 0)
+    if (self->missing_shards[0] != '\0')
+        text_addf(out, "shards that are missing or incomplete: %s; ", self->missing_shards);
+    else if (self->remaining > 0)
         text_addf(out, "%s, with %s run%s still to play; ", endings[self->ending],
-                  short_count(self->unplayed).data, plural(self->unplayed));
+                  short_count(self->remaining).data, plural(self->remaining));
     else
         text_addf(out, "%s; ", endings[self->ending]);
 }
@@ -281,7 +283,7 @@ static void describe_gap(const struct results *self, struct text *out) {
 void results_conclude(struct results *self, int signal) {
     struct text reason = text_local(REASON_BYTES);
     if (self->count > 0)
-        qsort(self->entry, self->count, sizeof(struct entry *), by_place);
+        qsort(self->entry, self->count, sizeof(struct entry *), compare_entries);
     if (signal != 0)
         self->ending = ENDING_INTERRUPTED;
 
@@ -289,14 +291,14 @@ void results_conclude(struct results *self, int signal) {
     self->exit = results_worst_exit(self);
     if (self->exit > EXIT_SIGNAL_BASE)
         self->exit = EXIT_INCONCLUSIVE;
-    if (self->ending == ENDING_ERROR || self->lacks_memory)
+    if (self->ending == ENDING_ERROR || self->is_out_of_memory)
         self->exit = exit_code_worse(self->exit, EXIT_ENVIRONMENT);
     if (!results_are_complete(self)) {
         self->exit = exit_code_worse(self->exit, EXIT_INCONCLUSIVE);
-        describe_gap(self, &reason);
+        describe_incomplete(self, &reason);
     }
 
-    const int own_exit = self->kind->conclude(self, &reason);
-    self->exit = signal != 0 ? EXIT_SIGNAL_BASE + signal : exit_code_worse(self->exit, own_exit);
+    const int kind_exit = self->kind->conclude(self, &reason);
+    self->exit = signal != 0 ? EXIT_SIGNAL_BASE + signal : exit_code_worse(self->exit, kind_exit);
     self->reason = results_copy(self, reason.data);
 }

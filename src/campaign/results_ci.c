@@ -28,7 +28,7 @@ enum junit_result { JUNIT_PASSED, JUNIT_FAILED, JUNIT_ERROR, JUNIT_SKIPPED, JUNI
 static const char *const junit_elements[JUNIT_RESULTS] = { NULL, "failure", "error", "skipped" };
 
 static enum junit_result result_of_exit(int exit) {
-    if (exit == EXIT_HOLDS)
+    if (exit == EXIT_PASS)
         return JUNIT_PASSED;
 
     return exit == EXIT_VIOLATED ? JUNIT_FAILED : JUNIT_ERROR;
@@ -70,7 +70,7 @@ static void begin_suite(FILE *out, const struct results *results) {
 
     for (size_t i = 0; i < results->count; i++) {
         count[result_of_entry(results->entry[i])]++;
-        time_us = time_plus(time_us, time_max(results->entry[i]->length_us, 0));
+        time_us = time_plus(time_us, time_max(results->entry[i]->duration_us, 0));
     }
     if (needs_conclusion(results))
         count[result_of_exit(results->exit)]++;
@@ -84,34 +84,34 @@ static void begin_suite(FILE *out, const struct results *results) {
 }
 
 /* Says why a case has not passed. */
-static void put_problem(FILE *out, enum junit_result result, const char *reason, const char *story,
-                        const char *quotes, const char *repeat) {
+static void put_problem(FILE *out, enum junit_result result, const char *reason,
+                        const char *incident, const char *log_excerpts, const char *repeat) {
     if (result == JUNIT_PASSED)
         return;
 
     print(out, "    <%s", junit_elements[result]);
     put_xml(out, " message=\"", reason, "\">");
-    put_xml_lines(out, story);
-    put_xml_lines(out, quotes);
+    put_xml_lines(out, incident);
+    put_xml_lines(out, log_excerpts);
     if (repeat[0] != '\0')
         put_xml(out, "to repeat: ", repeat, "\n");
     print(out, "</%s>\n", junit_elements[result]);
 }
 
 static void put_output(FILE *out, const struct entry *entry) {
-    struct text numbers = text_local(LINE_BYTES);
+    struct text metrics = text_local(LINE_BYTES);
     struct text busy = text_local(RUN_LINE_BYTES);
 
     if (entry->is_measured)
-        text_add(&numbers, print_numbers(&entry->summary, 0).data);
+        text_add(&metrics, print_format_metrics(&entry->summary, 0).data);
     if (entry->is_measured && entry->has_store) {
-        text_add_char(&numbers, '\n');
-        summary_describe_store(&entry->store, SUMMARY_ASCII, &numbers);
+        text_add_char(&metrics, '\n');
+        summary_describe_store(&entry->store, SUMMARY_ASCII, &metrics);
     }
     summary_describe_busy(&entry->summary, &busy);
 
-    const char *story = result_of_entry(entry) == JUNIT_PASSED ? entry->story : "";
-    const char *const parts[] = { story,     numbers.data,   entry->remarks,
+    const char *incident = result_of_entry(entry) == JUNIT_PASSED ? entry->incident : "";
+    const char *const parts[] = { incident,  metrics.data,   entry->notes,
                                   busy.data, entry->details, entry->advice };
     size_t first = 0;
     while (first < COUNT_OF(parts) && parts[first][0] == '\0')
@@ -127,9 +127,9 @@ static void put_output(FILE *out, const struct entry *entry) {
 
 static void put_case(FILE *out, const struct entry *entry) {
     put_xml(out, "  <testcase classname=\"ringleader\" name=\"", entry->name, "\"");
-    end_with_time(out, time_max(entry->length_us, 0));
-    put_problem(out, result_of_entry(entry), entry->reason, entry->story, entry->quotes,
-                entry->exit != EXIT_HOLDS ? entry->repeat : "");
+    end_with_time(out, time_max(entry->duration_us, 0));
+    put_problem(out, result_of_entry(entry), entry->reason, entry->incident, entry->log_excerpts,
+                entry->exit != EXIT_PASS ? entry->repeat_command : "");
     put_output(out, entry);
     fputs("  </testcase>\n", out);
 }
@@ -160,7 +160,7 @@ static void put_yaml(FILE *out, const char *key, const char *string) {
 
 static void put_summary(FILE *out, const struct summary *summary) {
     fputs("  summary:\n", out);
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
+    for (enum summary_metric number = 0; number < SUMMARY_METRIC_COUNT; number++) {
         const int64_t value = summary_value(summary, number);
         print(out, "    %s: %s\n", summary_info[number].key,
               value == SUMMARY_UNMEASURED ? "null" : short_format("%" PRId64, value).data);
@@ -170,19 +170,19 @@ static void put_summary(FILE *out, const struct summary *summary) {
         print(out, "    " SUMMARY_APP_KEY ": %" PRId64 "\n", summary->app.downtime_us);
 
     const char *busy = summary->machine_busy ? "true" : "false";
-    print(out, "    machine_busy: %s\n", summary->knows_machine ? busy : "null");
+    print(out, "    machine_busy: %s\n", summary->has_load_data ? busy : "null");
 }
 
 static void put_verdict(FILE *out, int exit, const char *reason) {
-    put_yaml(out, "verdict:", verdict_word(exit));
+    put_yaml(out, "verdict:", verdict_label(exit));
     put_yaml(out, "message:", reason);
 }
 
 static void put_failure(FILE *out, const struct entry *entry) {
     put_verdict(out, entry->exit, entry->reason);
     print(out, "  seed: \"%" PRIu64 "\"\n", entry->seed);
-    if (entry->repeat[0] != '\0')
-        put_yaml(out, "repeat:", entry->repeat);
+    if (entry->repeat_command[0] != '\0')
+        put_yaml(out, "repeat:", entry->repeat_command);
 }
 
 /* These cannot be a list in the YAML: prove takes an item such as "a.ring:2: failed" for a map. */
@@ -193,7 +193,7 @@ static void put_comments(FILE *out, const char *indent, const char *lines) {
 }
 
 static void put_test(FILE *out, uint64_t number, const struct entry *entry) {
-    const bool is_ok = entry->exit == EXIT_HOLDS || entry->is_skipped;
+    const bool is_ok = entry->exit == EXIT_PASS || entry->is_skipped;
 
     print(out, "%s %" PRIu64 " - ", is_ok ? "ok" : "not ok", number);
     print_escaped(out, entry->name, "#\\"); /* "x # TODO" would be a directive */
@@ -207,11 +207,11 @@ static void put_test(FILE *out, uint64_t number, const struct entry *entry) {
     fputs("  ...\n", out);
 
     if (entry->is_measured)
-        put_comments(out, "", print_numbers(&entry->summary, 0).data);
-    put_comments(out, "", entry->remarks);
+        put_comments(out, "", print_format_metrics(&entry->summary, 0).data);
+    put_comments(out, "", entry->notes);
     if (!is_ok)
-        put_comments(out, "  ", entry->story);
-    put_comments(out, "  ", entry->quotes);
+        put_comments(out, "  ", entry->incident);
+    put_comments(out, "  ", entry->log_excerpts);
 }
 
 void results_write_tap(const struct results *results, FILE *out) {
@@ -225,8 +225,8 @@ void results_write_tap(const struct results *results, FILE *out) {
     if (!needs_conclusion(results))
         return;
 
-    print(out, "%s %" PRIu64 " - conclusion\n  ---\n",
-          results->exit == EXIT_HOLDS ? "ok" : "not ok", count);
+    print(out, "%s %" PRIu64 " - conclusion\n  ---\n", results->exit == EXIT_PASS ? "ok" : "not ok",
+          count);
     put_verdict(out, results->exit, results->reason);
     fputs("  ...\n", out);
 }

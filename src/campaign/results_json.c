@@ -45,7 +45,7 @@ struct saved_field {
     enum saved_type type;
     size_t offset;
     bool is_optional;         /* it is left out if it is false, 0 or empty */
-    const char *const *words; /* ends with NULL */
+    const char *const *names; /* ends with NULL */
 };
 
 #define X(symbol, name) name,
@@ -57,8 +57,8 @@ static const char *const endings[] = { "complete", "time-up", "interrupted",
 static const char *const leaderships[] = { "unknown", "never",  "stayed", "vacant",
                                            "moved",   "shared", NULL };
 
-#define ALWAYS(holder, member) .offset = offsetof(struct holder, member)
-#define IF_SET(holder, member) ALWAYS(holder, member), .is_optional = true
+#define ALWAYS(owner, member) .offset = offsetof(struct owner, member)
+#define IF_SET(owner, member) ALWAYS(owner, member), .is_optional = true
 
 static const struct saved_field head_fields[] = {
     { "program", SAVED_STRING, ALWAYS(results, version) },
@@ -67,30 +67,30 @@ static const struct saved_field head_fields[] = {
     { "scenarios_hash", SAVED_SEED, IF_SET(results, scenarios_hash) },
     { "shard", SAVED_COUNT, ALWAYS(results, shard.index) },
     { "shards", SAVED_COUNT, ALWAYS(results, shard.count) },
-    { "ending", SAVED_ENUM, ALWAYS(results, ending), .words = endings },
-    { "played", SAVED_COUNT, ALWAYS(results, played) },
-    { "unplayed", SAVED_COUNT, IF_SET(results, unplayed) },
-    { "missing", SAVED_STRING, IF_SET(results, missing) },
+    { "ending", SAVED_ENUM, ALWAYS(results, ending), .names = endings },
+    { "played", SAVED_COUNT, ALWAYS(results, executed) },
+    { "unplayed", SAVED_COUNT, IF_SET(results, remaining) },
+    { "missing", SAVED_STRING, IF_SET(results, missing_shards) },
     { "setup", SAVED_LINES, IF_SET(results, setup) },
     { "notes", SAVED_LINES, IF_SET(results, notes) },
-    { "kept", SAVED_LINES, IF_SET(results, kept) },
-    { "show", SAVED_STRING, IF_SET(results, show) },
+    { "kept", SAVED_LINES, IF_SET(results, saved_folders) },
+    { "show", SAVED_STRING, IF_SET(results, show_command) },
     { 0 },
 };
 
 static const struct saved_field entry_fields[] = {
     { "name", SAVED_STRING, ALWAYS(entry, name) },
     { "group", SAVED_STRING, ALWAYS(entry, group) },
-    { "position", SAVED_COUNT, ALWAYS(entry, place.position) },
-    { "part", SAVED_COUNT, IF_SET(entry, place.part) },
-    { "repetition", SAVED_COUNT, IF_SET(entry, place.repeat) },
+    { "position", SAVED_COUNT, ALWAYS(entry, order.position) },
+    { "part", SAVED_COUNT, IF_SET(entry, order.part) },
+    { "repetition", SAVED_COUNT, IF_SET(entry, order.repeat) },
     { "seed", SAVED_SEED, ALWAYS(entry, seed) },
     { "exit", SAVED_EXIT, ALWAYS(entry, exit) },
-    { "cause", SAVED_ENUM, ALWAYS(entry, cause), .words = causes },
+    { "cause", SAVED_ENUM, ALWAYS(entry, cause), .names = causes },
     { "skipped", SAVED_FLAG, IF_SET(entry, is_skipped) },
-    { "t_us", SAVED_COUNT, ALWAYS(entry, length_us) },
+    { "t_us", SAVED_COUNT, ALWAYS(entry, duration_us) },
     { "fault_us", SAVED_COUNT, IF_SET(entry, fault_us) },
-    { "repeat", SAVED_STRING, IF_SET(entry, repeat) },
+    { "repeat", SAVED_STRING, IF_SET(entry, repeat_command) },
     { "reason", SAVED_STRING, ALWAYS(entry, reason) },
     { 0 },
 };
@@ -106,25 +106,25 @@ static const struct saved_field summary_fields[] = {
     { SUMMARY_APP_KEY, SAVED_COUNT, IF_SET(summary, app.downtime_us) },
     { "lost_jobs", SAVED_MEASURED, IF_SET(summary, app.lost_jobs) },
     { "duplicate_jobs", SAVED_COUNT, IF_SET(summary, app.duplicate_jobs) },
-    { "app_downtime_goes_on", SAVED_FLAG, IF_SET(summary, app.goes_on) },
-    { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_DOWNTIME]) },
+    { "app_downtime_goes_on", SAVED_FLAG, IF_SET(summary, app.is_ongoing) },
+    { "downtime_goes_on", SAVED_FLAG, IF_SET(summary, is_ongoing[SUMMARY_DOWNTIME]) },
     { "downtime_is_lower_bound", SAVED_FLAG, IF_SET(summary, is_lower_bound) },
-    { "split_brain_goes_on", SAVED_FLAG, IF_SET(summary, goes_on[SUMMARY_SPLIT_BRAIN]) },
+    { "split_brain_goes_on", SAVED_FLAG, IF_SET(summary, is_ongoing[SUMMARY_SPLIT_BRAIN]) },
     { "machine_busy", SAVED_FLAG, IF_SET(summary, machine_busy) },
     { 0 },
 };
 
 /* What else it takes to tell a summary again, and an entry. */
-static const struct saved_field told_summary_fields[] = {
-    { "leadership", SAVED_ENUM, ALWAYS(summary, leadership), .words = leaderships },
+static const struct saved_field display_summary_fields[] = {
+    { "leadership", SAVED_ENUM, ALWAYS(summary, leadership), .names = leaderships },
     { "failover_due_us", SAVED_COUNT, IF_SET(summary, failover_due_us) },
     { "many_leaders", SAVED_FLAG, IF_SET(summary, has_many_leaders) },
     { "counts_writes", SAVED_FLAG, IF_SET(summary, counts_writes) },
     { "stores_nothing", SAVED_FLAG, IF_SET(summary, stores_nothing) },
     { "acknowledged_writes", SAVED_COUNT, IF_SET(summary, acknowledged_writes) },
-    { "claimed_us", SAVED_COUNT, IF_SET(summary, claimed_us) },
+    { "claimed_us", SAVED_COUNT, IF_SET(summary, claim_overlap_us) },
     { "split_nodes", SAVED_NODES, IF_SET(summary, split_nodes) },
-    { "split_timeless", SAVED_FLAG, IF_SET(summary, is_split_timeless) },
+    { "split_timeless", SAVED_FLAG, IF_SET(summary, is_split_instantaneous) },
     { "failover_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_FAILOVER]) },
     { "downtime_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_DOWNTIME]) },
     { "split_brain_busy", SAVED_FLAG, IF_SET(summary, is_busy[SUMMARY_SPLIT_BRAIN]) },
@@ -132,22 +132,22 @@ static const struct saved_field told_summary_fields[] = {
     { "has_app", SAVED_FLAG, IF_SET(summary, app.is_measured) },
     { "has_app_jobs", SAVED_FLAG, IF_SET(summary, app.has_jobs) },
     { "app_downtime_busy", SAVED_FLAG, IF_SET(summary, app.is_busy) },
-    { "core_wait_us", SAVED_COUNT, IF_SET(summary, core_wait_us) },
+    { "core_wait_us", SAVED_COUNT, IF_SET(summary, cpu_wait_us) },
     { 0 },
 };
 
-static const struct saved_field told_flags[] = {
+static const struct saved_field display_flags[] = {
     { "measured", SAVED_FLAG, IF_SET(entry, is_measured) },
     { 0 },
 };
 
-static const struct saved_field told_fields[] = {
+static const struct saved_field display_fields[] = {
     { "label", SAVED_STRING, IF_SET(entry, label) },
-    { "remarks", SAVED_LINES, IF_SET(entry, remarks) },
+    { "remarks", SAVED_LINES, IF_SET(entry, notes) },
     { "details", SAVED_LINES, IF_SET(entry, details) },
     { "advice", SAVED_LINES, IF_SET(entry, advice) },
-    { "quotes", SAVED_LINES, IF_SET(entry, quotes) },
-    { "lines", SAVED_LINES, IF_SET(entry, story) },
+    { "quotes", SAVED_LINES, IF_SET(entry, log_excerpts) },
+    { "lines", SAVED_LINES, IF_SET(entry, incident) },
     { 0 },
 };
 
@@ -183,7 +183,7 @@ static void write_field(struct writer *out, const struct saved_field *field, con
         writer_put(out, field->key, *(const int *)member);
         break;
     case SAVED_ENUM:
-        writer_put(out, field->key, field->words[*(const unsigned *)member]);
+        writer_put(out, field->key, field->names[*(const unsigned *)member]);
         break;
     case SAVED_COUNT:
     case SAVED_MEASURED:
@@ -204,9 +204,9 @@ static void write_field(struct writer *out, const struct saved_field *field, con
     }
 }
 
-static void write_fields(struct writer *out, const struct saved_field *field, const void *holder) {
+static void write_fields(struct writer *out, const struct saved_field *field, const void *owner) {
     for (; field->key != NULL; field++) {
-        const void *member = (const char *)holder + field->offset;
+        const void *member = (const char *)owner + field->offset;
         if (!field->is_optional || is_set(field->type, member))
             write_field(out, field, member);
     }
@@ -224,7 +224,7 @@ static void write_verbatim(struct writer *out, const char *json) {
 /* What else its source has measured follows in further members. */
 static void write_summary(struct writer *out, const struct summary *summary) {
     writer_begin(out, "summary", '{');
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
+    for (enum summary_metric number = 0; number < SUMMARY_METRIC_COUNT; number++)
         writer_measured(out, summary_info[number].key, summary_value(summary, number));
     if (summary->counts_writes)
         writer_measured(out, "repeated_writes", summary->repeated_writes);
@@ -239,16 +239,16 @@ static void write_summary(struct writer *out, const struct summary *summary) {
         writer_measured(out, "lost_jobs", summary->app.lost_jobs);
         writer_measured(out, "duplicate_jobs", summary->app.duplicate_jobs);
     }
-    if (summary->app.goes_on)
+    if (summary->app.is_ongoing)
         writer_bool(out, "app_downtime_goes_on", true);
-    if (summary->goes_on[SUMMARY_DOWNTIME])
+    if (summary->is_ongoing[SUMMARY_DOWNTIME])
         writer_bool(out, "downtime_goes_on", true);
     if (summary->is_lower_bound)
         writer_bool(out, "downtime_is_lower_bound", true);
-    if (summary->goes_on[SUMMARY_SPLIT_BRAIN])
+    if (summary->is_ongoing[SUMMARY_SPLIT_BRAIN])
         writer_bool(out, "split_brain_goes_on", true);
 
-    if (summary->knows_machine)
+    if (summary->has_load_data)
         writer_bool(out, "machine_busy", summary->machine_busy);
     else
         writer_literal(out, "machine_busy", "null");
@@ -262,15 +262,15 @@ static void write_store(struct writer *out, const struct summary *store) {
     writer_begin(out, "store", '{');
     write_summary(out, store);
     writer_begin(out, "told", '{');
-    write_fields(out, told_summary_fields, store);
+    write_fields(out, display_summary_fields, store);
     writer_end(out);
     writer_end(out);
 }
 
 static void write_entry(struct writer *out, const struct results_kind *kind,
                         const struct entry *entry) {
-    if (entry->saved[0] != '\0') {
-        write_verbatim(out, entry->saved);
+    if (entry->loaded_json[0] != '\0') {
+        write_verbatim(out, entry->loaded_json);
         return;
     }
 
@@ -279,14 +279,14 @@ static void write_entry(struct writer *out, const struct results_kind *kind,
     write_summary(out, &entry->summary);
     if (entry->has_store)
         write_store(out, &entry->store);
-    for (int i = 0; i < ENTRY_FIGURES_MAX && kind->figure[i] != NULL; i++)
-        writer_measured(out, kind->figure[i], entry->figure[i]);
-    write_verbatim(out, entry->facts);
+    for (int i = 0; i < ENTRY_METRICS_MAX && kind->metric[i] != NULL; i++)
+        writer_measured(out, kind->metric[i], entry->metric[i]);
+    write_verbatim(out, entry->extra_json);
 
     writer_begin(out, "told", '{');
-    write_fields(out, told_flags, entry);
-    write_fields(out, told_summary_fields, &entry->summary);
-    write_fields(out, told_fields, entry);
+    write_fields(out, display_flags, entry);
+    write_fields(out, display_summary_fields, &entry->summary);
+    write_fields(out, display_fields, entry);
     writer_end(out);
     writer_end(out);
 }
@@ -314,10 +314,10 @@ void results_json_write(const struct results *results, FILE *file) {
     writer_put(&out, RESULTS_KEY, results->kind->name);
     write_fields(&out, head_fields, results);
     writer_put(&out, "complete", results_are_complete(results));
-    writer_put(&out, "verdict", verdict_word(results->exit));
+    writer_put(&out, "verdict", verdict_label(results->exit));
     writer_put(&out, "exit", results->exit);
     writer_put(&out, "conclusion", results->reason);
-    writer_put(&out, "passed", results_count_exit(results, EXIT_HOLDS));
+    writer_put(&out, "passed", results_count_exit(results, EXIT_PASS));
     writer_put(&out, "failed", results_count_exit(results, EXIT_VIOLATED));
     write_totals(&out, results);
 
@@ -328,25 +328,25 @@ void results_json_write(const struct results *results, FILE *file) {
     writer_end(&out);
 }
 
-void results_json_add_facts(struct results *results, struct entry *entry,
-                            void (*write)(const void *context, struct writer *out),
-                            const void *context) {
+void results_json_add_members(struct results *results, struct entry *entry,
+                              void (*write)(const void *context, struct writer *out),
+                              const void *context) {
     char *json = NULL;
     size_t bytes;
     struct writer out = { .out = open_memstream(&json, &bytes), .depth = 1 };
     if (out.out == NULL) {
-        results->lacks_memory = true;
+        results->is_out_of_memory = true;
         return;
     }
 
-    write_verbatim(&out, entry->facts);
+    write_verbatim(&out, entry->extra_json);
     write(context, &out);
 
-    const bool is_whole = !ferror(out.out);
-    if (fclose(out.out) == 0 && is_whole && json != NULL)
-        entry->facts = results_copy(results, json);
+    const bool is_complete = !ferror(out.out);
+    if (fclose(out.out) == 0 && is_complete && json != NULL)
+        entry->extra_json = results_copy(results, json);
     else
-        results->lacks_memory = true;
+        results->is_out_of_memory = true;
     free(json);
 }
 
@@ -354,12 +354,12 @@ void results_json_add_facts(struct results *results, struct entry *entry,
 
 struct results_reader {
     struct results *results;
-    const char *wrong_key; /* the first, or NULL */
+    const char *invalid_key; /* the first, or NULL */
 };
 
-static void require_key(struct results_reader *self, const char *key, bool is_right) {
-    if (!is_right && self->wrong_key == NULL)
-        self->wrong_key = key;
+static void require_key(struct results_reader *self, const char *key, bool is_valid) {
+    if (!is_valid && self->invalid_key == NULL)
+        self->invalid_key = key;
 }
 
 /* What is missing reads as null. */
@@ -369,8 +369,8 @@ static const char *member_of(const char *object, const char *key) {
     return value != NULL ? value : "null";
 }
 
-static bool is_word(const char *value, const char *word) {
-    return json_type_of(value) == JSON_STRING && json_string_is(value, word);
+static bool string_equals(const char *value, const char *expected) {
+    return json_type_of(value) == JSON_STRING && json_string_equals(value, expected);
 }
 
 /* The words may be anybody's, so their control characters are made visible. */
@@ -379,43 +379,43 @@ static bool read_string(const char *value, struct text *out) {
         return false;
 
     struct text raw = text_local(STRING_BYTES);
-    json_string(value, &raw);
+    json_decode_string(value, &raw);
     text_addf(out, "%s", raw.data);
     return true;
 }
 
 static bool read_lines(const char *list, struct text *out) {
-    bool is_read = json_type_of(list) == JSON_LIST;
+    bool is_read = json_type_of(list) == JSON_ARRAY;
     for (struct json_member line; is_read && json_next(&list, &line); text_add_char(out, '\n'))
         is_read = read_string(line.value, out);
 
     return is_read;
 }
 
-static bool read_words(struct results *results, enum saved_type type, const char *value,
-                       void *member) {
-    struct text words = text_local(STRING_BYTES);
-    if (!(type == SAVED_LINES ? read_lines(value, &words) : read_string(value, &words)))
+static bool read_text_field(struct results *results, enum saved_type type, const char *value,
+                            void *member) {
+    struct text string = text_local(STRING_BYTES);
+    if (!(type == SAVED_LINES ? read_lines(value, &string) : read_string(value, &string)))
         return false;
 
     if (type == SAVED_SEED)
-        return text_parse_uint(words.data, words.length, member);
+        return text_parse_uint(string.data, string.length, member);
     if (type != SAVED_NODES) {
-        *(const char **)member = results_copy(results, words.data);
+        *(const char **)member = results_copy(results, string.data);
         return true;
     }
 
     struct node_set *nodes = member;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (strstr(words.data, node_name(node)) != NULL)
+        if (strstr(string.data, node_name(node)) != NULL)
             *nodes = set_with(*nodes, node);
     }
     return true;
 }
 
-static bool read_enum(const char *value, const char *const words[], unsigned *out) {
-    for (*out = 0; words[*out] != NULL; ++*out) {
-        if (is_word(value, words[*out]))
+static bool read_enum(const char *value, const char *const names[], unsigned *out) {
+    for (*out = 0; names[*out] != NULL; ++*out) {
+        if (string_equals(value, names[*out]))
             return true;
     }
 
@@ -438,26 +438,26 @@ static bool read_field(struct results *results, const struct saved_field *field,
     case SAVED_EXIT:
         (void)json_integer(value, 0, EXIT_MAX, &exit);
         *(int *)member = (int)exit;
-        return (exit >= EXIT_HOLDS && exit <= EXIT_ENVIRONMENT) || exit > EXIT_SIGNAL_BASE;
+        return (exit >= EXIT_PASS && exit <= EXIT_ENVIRONMENT) || exit > EXIT_SIGNAL_BASE;
     case SAVED_ENUM:
-        return read_enum(value, field->words, member);
+        return read_enum(value, field->names, member);
     case SAVED_COUNT:
         return json_integer(value, 0, NUMBER_MAX, member);
     case SAVED_MEASURED:
         return read_measured(value, NUMBER_MAX, member);
     default:
-        return read_words(results, field->type, value, member);
+        return read_text_field(results, field->type, value, member);
     }
 }
 
 static void read_fields(struct results_reader *self, const char *object,
-                        const struct saved_field *field, void *holder) {
+                        const struct saved_field *field, void *owner) {
     for (; field->key != NULL; field++) {
         const char *value = member_of(object, field->key);
         if (!field->is_optional || field->type == SAVED_MEASURED ||
             json_type_of(value) != JSON_NULL)
             require_key(self, field->key,
-                        read_field(self->results, field, value, (char *)holder + field->offset));
+                        read_field(self->results, field, value, (char *)owner + field->offset));
     }
 }
 
@@ -465,7 +465,7 @@ static void read_fields(struct results_reader *self, const char *object,
 static const char *copy_object(struct results *results, const char *object) {
     char *json = strndup(object, json_length(object));
     if (json == NULL) {
-        results->lacks_memory = true;
+        results->is_out_of_memory = true;
         return "";
     }
 
@@ -480,9 +480,9 @@ static const char *copy_object(struct results *results, const char *object) {
 /* `object` is an entry, or its store. */
 static void read_summary(struct results_reader *self, const char *object, struct summary *out) {
     const char *summary = member_of(object, "summary");
-    read_fields(self, member_of(object, "told"), told_summary_fields, out);
+    read_fields(self, member_of(object, "told"), display_summary_fields, out);
     read_fields(self, summary, summary_fields, out);
-    out->knows_machine = json_type_of(member_of(summary, "machine_busy")) == JSON_BOOL;
+    out->has_load_data = json_type_of(member_of(summary, "machine_busy")) == JSON_BOOL;
 }
 
 static void read_entry(struct results_reader *self, const char *object) {
@@ -492,19 +492,19 @@ static void read_entry(struct results_reader *self, const char *object) {
         return;
 
     read_fields(self, object, entry_fields, entry);
-    read_fields(self, member_of(object, "told"), told_flags, entry);
-    read_fields(self, member_of(object, "told"), told_fields, entry);
+    read_fields(self, member_of(object, "told"), display_flags, entry);
+    read_fields(self, member_of(object, "told"), display_fields, entry);
     read_summary(self, object, &entry->summary);
     entry->has_store = json_type_of(member_of(object, "store")) == JSON_OBJECT;
     if (entry->has_store)
         read_summary(self, member_of(object, "store"), &entry->store);
 
-    for (int i = 0; i < ENTRY_FIGURES_MAX && results->kind->figure[i] != NULL; i++) {
-        const char *key = results->kind->figure[i];
-        require_key(self, key, read_measured(member_of(object, key), INT64_MAX, &entry->figure[i]));
+    for (int i = 0; i < ENTRY_METRICS_MAX && results->kind->metric[i] != NULL; i++) {
+        const char *key = results->kind->metric[i];
+        require_key(self, key, read_measured(member_of(object, key), INT64_MAX, &entry->metric[i]));
     }
 
-    entry->saved = copy_object(results, object);
+    entry->loaded_json = copy_object(results, object);
 }
 
 static void read_totals(struct results_reader *self, const char *object) {
@@ -520,13 +520,13 @@ static void read_totals(struct results_reader *self, const char *object) {
 
     results->has_checked = json_type_of(unchecked) == JSON_OBJECT;
     for (enum property i = 0; i < properties_in_use(); i++)
-        (void)read_words(results, SAVED_STRING, member_of(unchecked, property_info(i)->title),
-                         &results->unchecked[i]);
+        (void)read_text_field(results, SAVED_STRING, member_of(unchecked, property_info(i)->title),
+                              &results->unchecked[i]);
 }
 
 enum err results_json_read(const char *object, const struct results_kind *const kinds[],
                            struct results *out, struct err_info *info) {
-    while (*kinds != NULL && !is_word(member_of(object, RESULTS_KEY), (*kinds)->name))
+    while (*kinds != NULL && !string_equals(member_of(object, RESULTS_KEY), (*kinds)->name))
         kinds++;
     results_init(out, *kinds);
     if (*kinds == NULL)
@@ -538,13 +538,13 @@ enum err results_json_read(const char *object, const struct results_kind *const 
     read_totals(&self, object);
 
     const char *runs = member_of(object, "runs");
-    require_key(&self, "runs", json_type_of(runs) == JSON_LIST);
-    for (struct json_member run; self.wrong_key == NULL && json_next(&runs, &run);)
+    require_key(&self, "runs", json_type_of(runs) == JSON_ARRAY);
+    for (struct json_member run; self.invalid_key == NULL && json_next(&runs, &run);)
         read_entry(&self, run.value);
 
-    if (self.wrong_key != NULL)
+    if (self.invalid_key != NULL)
         return err_describe(info, ERR_USAGE, "`%s` is missing, or is not what %s writes",
-                            self.wrong_key, program_version);
-    return out->lacks_memory ? err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY))
-                             : ERR_NONE;
+                            self.invalid_key, program_version);
+    return out->is_out_of_memory ? err_describe(info, ERR_NO_MEMORY, "%s", err_text(ERR_NO_MEMORY))
+                                 : ERR_NONE;
 }

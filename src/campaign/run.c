@@ -41,20 +41,20 @@ struct run {
     struct run_observer observer;
     struct run_result *result;
 
-    struct rejudge rejudge;
-    struct story_teller teller;
+    struct recheck recheck;
+    struct incident_collector incident_builder;
     struct trace_file scratch;
     bool has_plain_failure; /* neither an extra demand nor an unplayable line */
     bool is_interrupted;
-    struct session session; /* last, because it is large and run_play() does not clear it */
+    struct session session; /* last, because it is large and run_execute() does not clear it */
 };
 
 /* ---- failures ---- */
 
-static const struct scenario_line *find_line(const struct player *player, uint32_t number) {
-    for (int i = 0; i < player->count; i++) {
-        if (player->line[i].line == number)
-            return &player->line[i];
+static const struct scenario_line *find_line(const struct runner *runner, uint32_t number) {
+    for (int i = 0; i < runner->count; i++) {
+        if (runner->lines[i].line == number)
+            return &runner->lines[i];
     }
 
     return NULL;
@@ -62,17 +62,17 @@ static const struct scenario_line *find_line(const struct player *player, uint32
 
 static void classify_expectation(struct run *self, struct run_failure *failure) {
     const struct scenario_line *line =
-        find_line(&self->session.player, failure->event.scenario_line);
+        find_line(&self->session.runner, failure->event.scenario_line);
     failure->cause = CAUSE_EXPECTATION;
     if (line == NULL)
         return;
 
     failure->column = line->column;
     if (line->statement.kind != STATEMENT_EXPECT) {
-        failure->cause = CAUSE_UNPLAYABLE;
-    } else if (line->demand > 0 && !self->spec->header.subject->has_known_rules) {
-        failure->cause = CAUSE_EXTRA_DEMAND;
-        self->result->unmet_demands |= 1u << (line->demand - 1);
+        failure->cause = CAUSE_UNEXECUTABLE;
+    } else if (line->extra_index > 0 && !self->spec->header.subject->has_known_rules) {
+        failure->cause = CAUSE_EXTRA_REQUIREMENT;
+        self->result->unmet_requirements |= 1u << (line->extra_index - 1);
     }
 }
 
@@ -88,7 +88,7 @@ static void add_failure(struct run *self, const struct event *event) {
     if (result->failure_count < RUN_FAILURES_MAX)
         result->failure[result->failure_count] = failure;
     result->failure_count++;
-    teller_failure(&self->teller);
+    incident_collector_on_failure(&self->incident_builder);
 }
 
 static void write_scratch(struct run *self, const struct event *event) {
@@ -96,7 +96,7 @@ static void write_scratch(struct run *self, const struct event *event) {
     FILE *file = self->scratch.file;
 
     if (bytes_max > 0 && ftell(file) > bytes_max) {
-        self->result->was_too_long = true;
+        self->result->is_trace_too_large = true;
         self->scratch.file = NULL;
         (void)remove(self->spec->scratch_trace);
     }
@@ -110,10 +110,10 @@ static void on_event(struct event_sink *sink, const struct event *event) {
 
     if (self->scratch.file != NULL)
         write_scratch(self, event);
-    if (self->spec->wants_account)
-        teller_event(&self->teller, &monitor->state, event);
+    if (self->spec->collects_details)
+        incident_collector_on_event(&self->incident_builder, &monitor->state, event);
     if ((event->kind == EVENT_EXPECT && !event->met) ||
-        (event->kind == EVENT_VIOLATION && monitor_fails(monitor, event)))
+        (event->kind == EVENT_VIOLATION && monitor_violation_fails_run(monitor, event)))
         add_failure(self, event);
 
     if (self->observer.before != NULL)
@@ -135,12 +135,12 @@ static enum run_cause cause_of_failure(const struct run *self) {
     if (self->has_plain_failure)
         return CAUSE_EXPECTATION;
 
-    return result->unmet_demands != 0 ? CAUSE_EXTRA_DEMAND : CAUSE_UNPLAYABLE;
+    return result->unmet_requirements != 0 ? CAUSE_EXTRA_REQUIREMENT : CAUSE_UNEXECUTABLE;
 }
 
 static enum run_cause cause_of_error(enum err err) {
-    if (err == ERR_CUT_SHORT)
-        return CAUSE_CUT_TRACE;
+    if (err == ERR_TRUNCATED)
+        return CAUSE_TRUNCATED_TRACE;
 
     return err == ERR_BUSY ? CAUSE_BUSY_MACHINE : CAUSE_ERROR;
 }
@@ -149,15 +149,15 @@ static enum run_cause find_cause(const struct run *self) {
     const struct run_result *result = self->result;
     const struct monitor *monitor = &self->session.monitor;
 
-    if (result->verdict.exit == EXIT_HOLDS)
-        return CAUSE_HELD;
+    if (result->verdict.exit == EXIT_PASS)
+        return CAUSE_PASSED;
     if (result->verdict.exit == EXIT_VIOLATED)
         return result->has_started ? cause_of_failure(self) : CAUSE_NOT_STARTED;
     if (self->is_interrupted || result->verdict.exit > EXIT_SIGNAL_BASE)
         return CAUSE_INTERRUPTED;
     if (result->err != ERR_NONE)
         return cause_of_error(result->err);
-    if (monitor->is_in_doubt)
+    if (monitor->is_failure_uncertain)
         return CAUSE_BUSY_MACHINE;
     if (!result->has_started)
         return CAUSE_NOT_STARTED;
@@ -166,56 +166,57 @@ static enum run_cause find_cause(const struct run *self) {
 }
 
 static void add_error(struct run_result *result, enum err err, const struct err_info *info) {
-    const bool is_explained = info != NULL && info->text[0] != '\0';
+    const bool has_message = info != NULL && info->text[0] != '\0';
 
     result->err = err;
     text_copy(result->info.text, sizeof result->info.text,
-              is_explained ? info->text : err_text(err));
+              has_message ? info->text : err_text(err));
     result->verdict.exit = exit_code_worse(result->verdict.exit, err_exit_code(err));
     result->verdict.summary.machine_busy |= err == ERR_BUSY;
 }
 
-void run_result_of_error(enum err err, const struct err_info *info, struct run_result *out) {
+void run_result_from_error(enum err err, const struct err_info *info, struct run_result *out) {
     *out =
         (struct run_result){ .verdict.summary = summary_unmeasured(), .property = PROPERTY_COUNT };
     out->cause = err == ERR_PIPE_CLOSED ? CAUSE_INTERRUPTED : cause_of_error(err);
     add_error(out, err, info);
 }
 
-static void take_verdict(const struct monitor *monitor, int64_t now_us, uint64_t required,
+static void fill_verdict(const struct monitor *monitor, int64_t now_us, uint64_t required,
                          struct run_result *out) {
     out->end_us = now_us;
     out->verdict = verdict_of(monitor, now_us, required);
     out->cause = out->verdict.cause;
     out->availability = state_availability(&monitor->state, now_us);
     out->has_started = out->verdict.has_started;
-    out->is_in_doubt = monitor->is_in_doubt;
-    out->has_given_up = monitor->gave_up[0] != '\0';
+    out->is_uncertain = monitor->is_failure_uncertain;
+    out->leader_wait_timed_out = monitor->gave_up[0] != '\0';
     if (monitor->main_failure.is_violation)
         out->property = (enum property)monitor->main_failure.property;
 }
 
-static void take_account(const struct monitor *monitor, int64_t now_us, struct run_account *out) {
-    const struct subject_judge *judge = subject_judge_of(monitor->state.subject);
-    struct text hint = text_in(out->hint, sizeof out->hint);
-    struct text idle_faults = text_in(out->idle_faults, sizeof out->idle_faults);
+static void fill_details(const struct monitor *monitor, int64_t now_us, struct run_details *out) {
+    const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
+    struct text hint = text_init(out->hint, sizeof out->hint);
+    struct text idle_faults = text_init(out->idle_faults, sizeof out->idle_faults);
 
-    memcpy(out->own, monitor->state.own, sizeof out->own);
+    memcpy(out->private_data, monitor->state.private_data, sizeof out->private_data);
     (void)monitor_hint(monitor, &hint);
-    if (judge->describe_idle_faults != NULL)
-        judge->describe_idle_faults(monitor, now_us, &idle_faults);
+    if (checker->describe_ineffective_faults != NULL)
+        checker->describe_ineffective_faults(monitor, now_us, &idle_faults);
 }
 
-void run_result_of_monitor(const struct monitor *monitor, int64_t now_us, struct run_result *out) {
+void run_result_from_monitor(const struct monitor *monitor, int64_t now_us,
+                             struct run_result *out) {
     *out = (struct run_result){ .property = PROPERTY_COUNT };
-    take_verdict(monitor, now_us, 0, out);
-    take_account(monitor, now_us, &out->account);
+    fill_verdict(monitor, now_us, 0, out);
+    fill_details(monitor, now_us, &out->details);
 }
 
 /* A cluster starts from time 0 on, and a program that is a node before that. */
 static bool was_too_busy_to_start(const struct run *self) {
     const struct missed_limit miss = {
-        .from_us = self->spec->header.subject->has_start_up ? 0 : -ANSWER_INIT_NS / 1000,
+        .from_us = self->spec->header.subject->has_startup ? 0 : -RESPONSE_INIT_TIMEOUT_NS / 1000,
         .until_us = self->session.now_us,
     };
 
@@ -227,11 +228,11 @@ static void conclude(struct run *self, enum err err, const struct err_info *info
     const struct monitor *monitor = &self->session.monitor;
     struct run_result *result = self->result;
 
-    take_verdict(monitor, self->session.now_us, spec->required, result);
-    result->has_started &= err != ERR_NO_START;
+    fill_verdict(monitor, self->session.now_us, spec->required, result);
+    result->has_started &= err != ERR_START_FAILED;
     if (err == ERR_PIPE_CLOSED)
         self->is_interrupted = true;
-    else if (err == ERR_NO_START && was_too_busy_to_start(self))
+    else if (err == ERR_START_FAILED && was_too_busy_to_start(self))
         add_error(result, ERR_BUSY, info);
     else if (err != ERR_NONE)
         add_error(result, err, info);
@@ -239,9 +240,9 @@ static void conclude(struct run *self, enum err err, const struct err_info *info
         result->verdict.exit = exit_code_worse(result->verdict.exit, EXIT_INCONCLUSIVE);
     result->cause = find_cause(self);
 
-    if (spec->wants_account) {
-        teller_end(&self->teller, &monitor->state);
-        take_account(monitor, result->end_us, &result->account);
+    if (spec->collects_details) {
+        incident_collector_end(&self->incident_builder, &monitor->state);
+        fill_details(monitor, result->end_us, &result->details);
     }
 
     if (self->observer.end != NULL)
@@ -263,8 +264,8 @@ static bool requires_liveness(uint64_t required) {
 static enum err open_session(struct session *session, const struct run_spec *spec) {
     const struct session_options options = { .header = &spec->header,
                                              .scenario = spec->scenario,
-                                             .for_us = spec->for_us,
-                                             .settles = spec->settles,
+                                             .min_duration_us = spec->min_duration_us,
+                                             .waits_for_leader = spec->waits_for_leader,
                                              .skips_member_check = spec->skips_member_check,
                                              .observes_last_fault = spec->observes_last_fault };
     if (session_open(session, &options) != ERR_NONE)
@@ -273,7 +274,7 @@ static enum err open_session(struct session *session, const struct run_spec *spe
     session->monitor.strict_liveness = requires_liveness(spec->required);
     session->monitor.state.skips_messages = spec->skips_messages;
     if (spec->speed_permille != 0)
-        engine_speed(&session->engine, spec->speed_permille, TIME_NEVER, 0);
+        engine_set_speed(&session->engine, spec->speed_permille, TIME_NEVER, 0);
     if (spec->trace == NULL)
         return ERR_NONE;
 
@@ -281,13 +282,13 @@ static enum err open_session(struct session *session, const struct run_spec *spe
     if (file == NULL)
         return ERR_WRITE;
 
-    session_write(session, file);
+    session_write_trace(session, file);
     return session->err;
 }
 
 bool run_must_stop(const struct run_spec *spec) {
     return signals_pending() != 0 || ferror(stdout) ||
-           (spec->is_unwanted != NULL && *spec->is_unwanted) ||
+           (spec->is_cancelled != NULL && *spec->is_cancelled) ||
            (spec->deadline_us != 0 && clock_now_us() >= spec->deadline_us);
 }
 
@@ -295,12 +296,12 @@ static void step(struct run *self) {
     const struct run_observer *observer = &self->observer;
     struct session *session = &self->session;
 
-    if (observer->steer != NULL && !session->engine.stopped)
-        session->until_us = observer->steer(observer->context, self);
+    if (observer->before_step != NULL && !session->engine.stopped)
+        session->until_us = observer->before_step(observer->context, self);
     if (session->engine.stopped)
         session->until_us = TIME_NEVER;
 
-    if (observer->streams && session_stream_step(session, &self->after))
+    if (observer->allows_streaming && session_stream_step(session, &self->after))
         return;
 
     struct event event;
@@ -315,7 +316,7 @@ static void step(struct run *self) {
 static void step_to_end(struct run *self) {
     const struct run_spec *spec = self->spec;
     struct session *session = &self->session;
-    if (!spec->header.subject->has_start_up && spec->on_phase != NULL)
+    if (!spec->header.subject->has_startup && spec->on_phase != NULL)
         spec->on_phase("running");
 
     for (unsigned steps = 0; !session->ended; steps++) {
@@ -333,20 +334,20 @@ static void step_to_end(struct run *self) {
     }
 }
 
-static void play_session(struct run *self) {
+static void execute_session(struct run *self) {
     const struct run_spec *spec = self->spec;
     struct session *session = &self->session;
 
     const enum err err = open_session(session, spec);
     if (err != ERR_NONE) {
-        run_result_of_error(err, &session->info, self->result);
+        run_result_from_error(err, &session->info, self->result);
         (void)session_close(session);
         return;
     }
 
     FILE *scratch = spec->scratch_trace != NULL ? fopen(spec->scratch_trace, "we") : NULL;
     trace_file_begin(&self->scratch, &session->header, scratch);
-    session->to = &self->sink;
+    session->observer = &self->sink;
     step_to_end(self);
     scratch_save_logs(spec, &session->engine);
 
@@ -356,7 +357,7 @@ static void play_session(struct run *self) {
     conclude(self, session_close(session), &session->info);
 }
 
-static void play_recording(struct run *self) {
+static void recheck_recording(struct run *self) {
     const struct run_spec *spec = self->spec;
     struct monitor *monitor = &self->session.monitor;
     struct err_info info = { "" };
@@ -364,9 +365,9 @@ static void play_recording(struct run *self) {
     memset(&self->session, 0, sizeof self->session);
     monitor_init(monitor, &spec->header, &self->sink);
     monitor->strict_liveness = requires_liveness(spec->required);
-    self->rejudge = (struct rejudge){ .source = spec->recording, .monitor = monitor };
+    self->recheck = (struct recheck){ .source = spec->recording, .monitor = monitor };
 
-    const enum err err = rejudge_all(&self->rejudge, &info);
+    const enum err err = recheck_all(&self->recheck, &info);
     self->session.now_us = time_max(spec->recording->t_us, spec->recording->verdict.end_us);
 
     /* A signal or an error that has ended the run is in no event. */
@@ -374,11 +375,11 @@ static void play_recording(struct run *self) {
     conclude(self, err, &info);
 }
 
-void run_play(const struct run_spec *spec, const struct run_observer *observer,
-              struct run_result *out) {
+void run_execute(const struct run_spec *spec, const struct run_observer *observer,
+                 struct run_result *out) {
     struct run *self = malloc(sizeof *self);
     if (self == NULL) {
-        run_result_of_error(ERR_NO_MEMORY, NULL, out);
+        run_result_from_error(ERR_NO_MEMORY, NULL, out);
         return;
     }
 
@@ -390,13 +391,13 @@ void run_play(const struct run_spec *spec, const struct run_observer *observer,
     self->result = out;
     if (observer != NULL)
         self->observer = *observer;
-    if (spec->wants_account)
-        teller_init(&self->teller, &out->account.story);
+    if (spec->collects_details)
+        incident_collector_init(&self->incident_builder, &out->details.incident);
 
     if (spec->recording != NULL)
-        play_recording(self);
+        recheck_recording(self);
     else
-        play_session(self);
+        execute_session(self);
     free(self);
 }
 
@@ -408,7 +409,7 @@ const struct session *run_session(const struct run *self) {
 
 uint64_t run_trace_line(const struct run *self, const struct event *event) {
     if (self->spec->recording != NULL)
-        return self->rejudge.line;
+        return self->recheck.line;
 
     /* The header is on the first line. */
     return 1 +
@@ -416,11 +417,11 @@ uint64_t run_trace_line(const struct run *self, const struct event *event) {
 }
 
 const char *run_next_text(struct run *self) {
-    return player_next_text(&self->session.player);
+    return runner_next_text(&self->session.runner);
 }
 
 void run_switch_scenario(struct run *self, const struct scenario *scenario) {
-    ENSURE(session_play(&self->session, scenario, &self->session.info));
+    ENSURE(session_set_scenario(&self->session, scenario, &self->session.info));
 }
 
 void run_submit(struct run *self, const struct command *command) {
@@ -428,7 +429,7 @@ void run_submit(struct run *self, const struct command *command) {
     const int failures = self->result->failure_count;
 
     if (session->now_us > session->monitor.state.now_us)
-        (void)monitor_time(&session->monitor, session->now_us);
+        (void)monitor_check_deadlines(&session->monitor, session->now_us);
     if (self->result->failure_count == failures)
         engine_submit(&session->engine, command, 1);
 }
@@ -437,12 +438,13 @@ void run_add_expectation(struct run *self, const char *text, bool is_met) {
     session_add_expectation(&self->session, text, is_met);
 }
 
-void run_last_until(struct run *self, int64_t for_us) {
-    self->session.for_us = for_us;
+void run_set_min_duration(struct run *self, int64_t min_duration_us) {
+    self->session.min_duration_us = min_duration_us;
 }
 
-void run_wait_for(struct run *self, const char *what, int64_t since_us, int64_t until_us) {
-    self->session.caller_wait.what = what;
+void run_report_wait(struct run *self, const char *description, int64_t since_us,
+                     int64_t until_us) {
+    self->session.caller_wait.description = description;
     self->session.caller_wait.since_us = since_us;
     self->session.caller_wait.until_us = until_us;
 }

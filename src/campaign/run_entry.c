@@ -27,29 +27,29 @@
 #include "runtime/io/writer.h"
 #include "runtime/session/session.h"
 
-enum { WORDS_BYTES = 32768 };
+enum { TEXT_BYTES = 32768 };
 
-static int failures_kept(const struct run_result *result) {
+static int stored_failure_count(const struct run_result *result) {
     return result->failure_count < RUN_FAILURES_MAX ? result->failure_count : RUN_FAILURES_MAX;
 }
 
 /* Has an error or a signal left the run without a verdict? */
-static bool is_broken_off(const struct run_result *result) {
+static bool is_aborted(const struct run_result *result) {
     return result->cause == CAUSE_ERROR || result->cause == CAUSE_INTERRUPTED ||
            (result->cause == CAUSE_BUSY_MACHINE && result->err != ERR_NONE);
 }
 
-static struct ended_run ended_run_of(const struct campaign_run *run) {
+static struct finished_run ended_run_of(const struct campaign_run *run) {
     const struct run_result *result = &run->result;
 
-    return (struct ended_run){
+    return (struct finished_run){
         .header = &run->spec.header,
         .summary = &result->verdict.summary,
         .store = &result->verdict.store,
-        .own_state = result->account.own,
+        .private_state = result->details.private_data,
         .end_us = result->end_us,
-        .exit = result->verdict.exit,
-        .violated = result->has_given_up ? PROPERTY_COUNT : result->property,
+        .exit_code = result->verdict.exit,
+        .violated = result->leader_wait_timed_out ? PROPERTY_COUNT : result->property,
     };
 }
 
@@ -80,7 +80,7 @@ void run_failure_describe(const struct run_failure *failure, const struct run_sp
         if (spec->recording != NULL)
             text_add(out, "failed in the run: ");
         else
-            text_addf(out, "failed at %s: ", words_moment(event->t_us).data);
+            text_addf(out, "failed at %s: ", compact_timestamp(event->t_us).data);
 
         struct text statement = text_local(RUN_LINE_BYTES);
         event_add_statement(event->statement, &spec->header.elect.timers, &statement);
@@ -88,7 +88,7 @@ void run_failure_describe(const struct run_failure *failure, const struct run_sp
         return;
     }
 
-    text_addf(out, "violated at %s: %s", words_moment(event_violated_us(event)).data,
+    text_addf(out, "violated at %s: %s", compact_timestamp(event_violated_us(event)).data,
               event->detail);
     if (spec->recording == NULL)
         text_addf(out, " (trace line %" PRIu64 ")", failure->trace_line);
@@ -102,7 +102,7 @@ int64_t run_failure_shown_us(const struct run_result *result) {
 }
 
 /* The reason or a remark tells of lost writes, so these failures are only details. */
-static bool is_loss(const struct run_failure *failure) {
+static bool is_data_loss(const struct run_failure *failure) {
     return failure->cause == CAUSE_VIOLATION &&
            (property_info(failure->event.property)->traits & GUARDS_DATA) != 0;
 }
@@ -113,39 +113,39 @@ static void describe_error(const struct run_result *result, struct text *out) {
 }
 
 /* Says what the scenario asks beyond a correct election. */
-static void describe_demands(const struct campaign_run *run, struct text *out) {
+static void describe_requirements(const struct campaign_run *run, struct text *out) {
     const struct scenario *scenario = run->spec.scenario;
     if (scenario == NULL || run->result.verdict.exit != EXIT_VIOLATED)
         return;
 
-    if (run->result.cause != CAUSE_EXTRA_DEMAND && run->spec.header.subject->speaks_node_protocol &&
-        scenario->suits[0] != '\0')
-        text_addf(out, "%s suits %s\n", scenario->header.name, scenario->suits);
+    if (run->result.cause != CAUSE_EXTRA_REQUIREMENT &&
+        run->spec.header.subject->speaks_node_protocol && scenario->intended_for[0] != '\0')
+        text_addf(out, "%s suits %s\n", scenario->header.name, scenario->intended_for);
 
-    for (int i = 0; i < scenario->demand_count; i++) {
-        if ((run->result.unmet_demands >> i & 1) != 0)
-            text_addf(out, "this scenario also demands %s\n", scenario->demand[i].text);
+    for (int i = 0; i < scenario->extra_count; i++) {
+        if ((run->result.unmet_requirements >> i & 1) != 0)
+            text_addf(out, "this scenario also demands %s\n", scenario->extras[i].text);
     }
 }
 
-static void describe_story(const struct campaign_run *run, struct text *out) {
+static void describe_incident(const struct campaign_run *run, struct text *out) {
     const struct run_result *result = &run->result;
 
-    for (int i = 0; i < failures_kept(result); i++) {
-        if (!is_loss(&result->failure[i]))
+    for (int i = 0; i < stored_failure_count(result); i++) {
+        if (!is_data_loss(&result->failure[i]))
             run_failure_describe(&result->failure[i], &run->spec, out);
         end_line(out);
     }
     if (result->failure_count > RUN_FAILURES_MAX)
         text_addf(out, "... and %d more\n", result->failure_count - RUN_FAILURES_MAX);
 
-    describe_demands(run, out);
+    describe_requirements(run, out);
     describe_error(result, out);
     end_line(out);
 
     for (int i = 0;; i++) {
-        struct text line = text_local(STORY_SENTENCE_BYTES);
-        if (!told_story_line(&result->account.story, i, &line))
+        struct text line = text_local(INCIDENT_SENTENCE_BYTES);
+        if (!incident_summary_line(&result->details.incident, i, &line))
             return;
         add_line(out, line.data);
     }
@@ -157,11 +157,11 @@ static void describe_reason(const struct campaign_run *run, struct text *out) {
     const struct run_result *result = &run->result;
     const char *file = run->spec.recording == NULL ? run->spec.source : NULL;
 
-    if (result->cause == CAUSE_CUT_TRACE)
+    if (result->cause == CAUSE_TRUNCATED_TRACE)
         text_add(out, "the trace is incomplete; no violation up to its end");
-    else if (result->cause == CAUSE_EXTRA_DEMAND)
-        text_add(out, ONLY_DEMANDS_FAILED);
-    else if (!is_broken_off(result))
+    else if (result->cause == CAUSE_EXTRA_REQUIREMENT)
+        text_add(out, ONLY_EXTRAS_FAILED);
+    else if (!is_aborted(result))
         text_add(out, verdict_reason(&result->verdict, file).data);
     else if (result->verdict.exit > EXIT_SIGNAL_BASE)
         text_addf(out, "ended by signal %d", result->verdict.exit - EXIT_SIGNAL_BASE);
@@ -170,82 +170,82 @@ static void describe_reason(const struct campaign_run *run, struct text *out) {
     else
         text_add(out, "the run was stopped");
 
-    const bool is_refused = result->verdict.exit == EXIT_USAGE && !result->has_started;
-    if (is_broken_off(result) && !is_refused && result->verdict.counts.expectations_unreached > 0) {
+    const bool is_rejected = result->verdict.exit == EXIT_USAGE && !result->has_started;
+    if (is_aborted(result) && !is_rejected && result->verdict.counts.expectations_unreached > 0) {
         text_add(out, "; ");
         verdict_describe_expectations(&result->verdict.counts, out);
     }
 }
 
-static void describe_unjudged(const struct unjudged *unjudged, struct text *out) {
-    for (enum unjudged_reason why = UNJUDGED_NOT + 1; why < UNJUDGED_COUNT; why++) {
+static void describe_unchecked(const struct unchecked *unchecked, struct text *out) {
+    for (enum unchecked_reason reason = UNCHECKED_NONE + 1; reason < UNCHECKED_COUNT; reason++) {
         struct text line = text_local(RUN_LINE_BYTES);
-        unjudged_describe_reason(unjudged, why, &line);
+        unchecked_describe_reason(unchecked, reason, &line);
         if (line.length > 0)
             text_addf(out, "not checked: %s\n", line.data);
     }
 }
 
 /* Adds what the subject has to say.  `details` may be NULL. */
-static void ask_subject(const struct campaign_run *run, struct text *remarks,
-                        struct text *details) {
+static void add_subject_notes(const struct campaign_run *run, struct text *notes,
+                              struct text *details) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct ended_run ended = ended_run_of(run);
+    const struct finished_run ended = ended_run_of(run);
 
-    end_line(remarks);
-    if (report->describe_result != NULL && run->spec.wants_account)
-        report->describe_result(&ended, remarks, details);
-    end_line(remarks);
+    end_line(notes);
+    if (report->describe_result != NULL && run->spec.collects_details)
+        report->describe_result(&ended, notes, details);
+    end_line(notes);
 }
 
-static void describe_remarks(const struct campaign_run *run, struct text *out) {
+static void describe_notes(const struct campaign_run *run, struct text *out) {
     const struct run_result *result = &run->result;
     const struct verdict *verdict = &result->verdict;
 
-    if (summary_hides_claims(&verdict->summary))
+    if (summary_has_excess_claims(&verdict->summary))
         summary_describe_claims(&verdict->summary, out);
     end_line(out);
-    if (!verdict_tells_writes(verdict) || result->cause == CAUSE_CUT_TRACE)
+    if (!verdict_reason_includes_writes(verdict) || result->cause == CAUSE_TRUNCATED_TRACE)
         summary_describe_writes(&verdict->summary, out);
 
-    ask_subject(run, out, NULL);
+    add_subject_notes(run, out, NULL);
     if (result->cause == CAUSE_NOT_CHECKED)
-        describe_unjudged(&verdict->unjudged, out);
+        describe_unchecked(&verdict->unchecked, out);
 }
 
-void run_remedy(const struct campaign_run *run, struct text *out) {
+void run_describe_advice(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct ended_run ended = ended_run_of(run);
-    if (report->remedy != NULL && run->result.cause == CAUSE_VIOLATION)
-        report->remedy(&ended, run->result.property, out);
+    const struct finished_run ended = ended_run_of(run);
+    if (report->add_advice != NULL && run->result.cause == CAUSE_VIOLATION)
+        report->add_advice(&ended, run->result.property, out);
 }
 
 void run_explain(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct ended_run ended = ended_run_of(run);
-    if (report->explain != NULL && run->spec.wants_account)
+    const struct finished_run ended = ended_run_of(run);
+    if (report->explain != NULL && run->spec.collects_details)
         report->explain(&ended, out);
 }
 
 static void quote_logs(const struct campaign_run *run, struct text *out) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct ended_run ended = ended_run_of(run);
-    if (report->quote_logs != NULL && run->spec.wants_account)
+    const struct finished_run ended = ended_run_of(run);
+    if (report->quote_logs != NULL && run->spec.collects_details)
         report->quote_logs(&ended, out);
 }
 
 static void describe_advice(const struct campaign_run *run, struct text *out) {
-    struct text remedy = text_local(RUN_LINE_BYTES);
-    run_remedy(run, &remedy);
-    if (remedy.length > 0)
-        text_addf(out, "remedy: %s\n", remedy.data);
+    struct text advice = text_local(RUN_LINE_BYTES);
+    run_describe_advice(run, &advice);
+    if (advice.length > 0)
+        text_addf(out, "remedy: %s\n", advice.data);
 
     run_explain(run, out);
-    if (run->result.verdict.counts.is_cut_short && run->result.verdict.exit != EXIT_VIOLATED)
+    if (run->result.verdict.counts.ended_early && run->result.verdict.exit != EXIT_VIOLATED)
         add_line(out, "`end` cut the run short: the last fault may not have had its full effect.");
     add_line(out, verdict_caveat(&run->result.verdict));
-    add_line(out, run->result.account.hint);
-    add_line(out, run->result.account.idle_faults);
+    add_line(out, run->result.details.hint);
+    add_line(out, run->result.details.idle_faults);
 }
 
 static void describe_counts(const struct trace_verdict *counts, uint64_t seed, struct text *out) {
@@ -264,18 +264,18 @@ static void describe_details(const struct campaign_run *run, struct text *out) {
     if (summary->failovers > 1)
         text_addf(out, "%" PRIu64 " failovers; the longest after a fault is shown\n",
                   summary->failovers);
-    if (summary->longest.length_us > 0) {
-        text_addf(out, "longest outage %s", summary_time(summary->longest.length_us).data);
-        outage_describe(&summary->longest, out);
+    if (summary->longest_outage.length_us > 0) {
+        text_addf(out, "longest outage %s", summary_time(summary->longest_outage.length_us).data);
+        outage_describe(&summary->longest_outage, out);
         end_line(out);
     }
 
     summary_describe_claims(summary, out);
-    ask_subject(run, out, out);
-    describe_unjudged(&result->verdict.unjudged, out);
+    add_subject_notes(run, out, out);
+    describe_unchecked(&result->verdict.unchecked, out);
 
-    for (int i = 0; i < failures_kept(result); i++) {
-        if (is_loss(&result->failure[i]))
+    for (int i = 0; i < stored_failure_count(result); i++) {
+        if (is_data_loss(&result->failure[i]))
             run_failure_describe(&result->failure[i], &run->spec, out);
         end_line(out);
     }
@@ -300,26 +300,26 @@ static void write_counts(const struct trace_verdict *counts, struct writer *out)
     writer_put(out, "failed", counts->expectations_failed);
     if (counts->expectations_unreached > 0) {
         writer_put(out, "not_reached", counts->expectations_unreached);
-        writer_put(out, "total", verdict_expectations(counts));
+        writer_put(out, "total", verdict_expectation_count(counts));
     }
     writer_end(out);
 
     writer_put(out, "violations", counts->violations);
     writer_put(out, "elections", counts->elections);
     writer_put(out, "events", counts->events);
-    if (counts->is_cut_short)
-        writer_put(out, "cut_short", counts->is_cut_short);
+    if (counts->ended_early)
+        writer_put(out, "cut_short", counts->ended_early);
 }
 
-static void write_unjudged(const struct unjudged *unjudged, struct writer *out) {
+static void write_unchecked(const struct unchecked *unchecked, struct writer *out) {
     writer_begin(out, "not_checked", '[');
 
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
-        if (unjudged->why[property] == UNJUDGED_NOT)
+        if (unchecked->reason[property] == UNCHECKED_NONE)
             continue;
         writer_begin(out, NULL, '{');
         writer_put(out, "property", property_name(property));
-        writer_put(out, "why", unjudged_words(unjudged, unjudged->why[property]));
+        writer_put(out, "why", unchecked_text(unchecked, unchecked->reason[property]));
         writer_end(out);
     }
 
@@ -327,48 +327,48 @@ static void write_unjudged(const struct unjudged *unjudged, struct writer *out) 
 }
 
 static void write_failures(const struct campaign_run *run, struct writer *out) {
-    const struct told_story *story = &run->result.account.story;
+    const struct incident_summary *incident = &run->result.details.incident;
 
     writer_begin(out, "failures", '[');
-    for (int i = 0; i < failures_kept(&run->result); i++) {
+    for (int i = 0; i < stored_failure_count(&run->result); i++) {
         struct text line = text_local(2 * RUN_LINE_BYTES);
         run_failure_describe(&run->result.failure[i], &run->spec, &line);
         writer_put(out, NULL, line.data);
     }
     writer_end(out);
-    if (story->count == 0)
+    if (incident->count == 0)
         return;
 
     writer_begin(out, "story", '[');
-    for (int i = 0; i < story->count; i++)
-        told_step_write(&story->step[i], out);
+    for (int i = 0; i < incident->count; i++)
+        incident_step_write_json(&incident->steps[i], out);
     writer_end(out);
-    writer_put(out, "story_left_out", story->left_out);
+    writer_put(out, "story_left_out", incident->omitted_count);
 }
 
-static void write_facts(const void *context, struct writer *out) {
+static void write_extra_json(const void *context, struct writer *out) {
     const struct campaign_run *run = context;
     const struct run_result *result = &run->result;
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    const struct ended_run ended = ended_run_of(run);
+    const struct finished_run ended = ended_run_of(run);
 
     write_setup(&run->spec, out);
     write_counts(&result->verdict.counts, out);
 
     /* Unlike the summary, these count every claim to lead, and the first election. */
     if (!report->omits_role_outages) {
-        writer_put(out, "outage_us", result->availability.longest.length_us);
-        writer_put(out, "outage_from_us", result->availability.longest.from_us);
-        writer_put(out, "two_leaders_us", result->availability.split_us);
+        writer_put(out, "outage_us", result->availability.longest_leaderless.length_us);
+        writer_put(out, "outage_from_us", result->availability.longest_leaderless.from_us);
+        writer_put(out, "two_leaders_us", result->availability.overlap_us);
     }
 
-    if (report->write_result != NULL && run->spec.wants_account)
+    if (report->write_result != NULL && run->spec.collects_details)
         report->write_result(&ended, out);
-    write_unjudged(&result->verdict.unjudged, out);
-    if (result->account.hint[0] != '\0')
-        writer_put(out, "hint", result->account.hint);
-    if (result->account.idle_faults[0] != '\0')
-        writer_put(out, "idle_faults", result->account.idle_faults);
+    write_unchecked(&result->verdict.unchecked, out);
+    if (result->details.hint[0] != '\0')
+        writer_put(out, "hint", result->details.hint);
+    if (result->details.idle_faults[0] != '\0')
+        writer_put(out, "idle_faults", result->details.idle_faults);
     write_failures(run, out);
 }
 
@@ -376,36 +376,36 @@ static void write_facts(const void *context, struct writer *out) {
 
 typedef void run_describer(const struct campaign_run *run, struct text *out);
 
-static const char *words_of(struct results *results, const struct campaign_run *run,
-                            run_describer *describe) {
-    struct text words = text_local(WORDS_BYTES);
+static const char *format_text(struct results *results, const struct campaign_run *run,
+                               run_describer *describe) {
+    struct text text = text_local(TEXT_BYTES);
 
-    describe(run, &words);
-    return results_copy(results, words.data);
+    describe(run, &text);
+    return results_copy(results, text.data);
 }
 
-static void add_words(struct results *results, const struct campaign_run *run,
-                      struct entry *entry) {
-    results_add_lines(results, &entry->remarks, words_of(results, run, describe_remarks));
+static void add_descriptions(struct results *results, const struct campaign_run *run,
+                             struct entry *entry) {
+    results_add_lines(results, &entry->notes, format_text(results, run, describe_notes));
 
     /* What is a remark already is no detail. */
-    const char *both = entry->remarks;
-    results_add_lines(results, &both, words_of(results, run, describe_details));
-    if (!results->lacks_memory)
-        entry->details = both + strlen(entry->remarks);
+    const char *both = entry->notes;
+    results_add_lines(results, &both, format_text(results, run, describe_details));
+    if (!results->is_out_of_memory)
+        entry->details = both + strlen(entry->notes);
 
-    entry->advice = words_of(results, run, describe_advice);
-    if (entry->exit != EXIT_HOLDS)
-        entry->story = words_of(results, run, describe_story);
+    entry->advice = format_text(results, run, describe_advice);
+    if (entry->exit != EXIT_PASS)
+        entry->incident = format_text(results, run, describe_incident);
 }
 
-void run_entry_note_setup(struct results *results, const struct campaign_run *run) {
+void run_entry_add_setup(struct results *results, const struct campaign_run *run) {
     const struct subject_report *report = subject_report_of(run->spec.header.subject);
-    if (report->describe_setup == NULL || !run->spec.wants_account)
+    if (report->describe_setup == NULL || !run->spec.collects_details)
         return;
 
-    const struct ended_run ended = ended_run_of(run);
-    struct text lines = text_local(WORDS_BYTES);
+    const struct finished_run ended = ended_run_of(run);
+    struct text lines = text_local(TEXT_BYTES);
     report->describe_setup(&ended, &lines);
     results_add_lines(results, &results->setup, lines.data);
 }
@@ -417,25 +417,25 @@ struct entry *run_entry_add(struct results *results, const struct campaign_run *
     if (entry == NULL)
         return NULL;
 
-    entry->place = run->place;
+    entry->order = run->order;
     entry->seed = run->spec.header.seed;
     entry->scenario = run->spec.scenario;
     entry->exit = result->verdict.exit;
     entry->cause = result->cause;
-    entry->length_us = result->end_us;
+    entry->duration_us = result->end_us;
     entry->summary = result->verdict.summary;
     entry->has_store = result->verdict.has_store;
     entry->store = result->verdict.store;
-    entry->unjudged = result->verdict.unjudged;
-    entry->is_measured = !is_broken_off(result);
+    entry->unchecked = result->verdict.unchecked;
+    entry->is_measured = !is_aborted(result);
 
-    entry->reason = words_of(results, run, describe_reason);
-    entry->quotes = words_of(results, run, quote_logs);
-    run_entry_note_setup(results, run);
-    results_json_add_facts(results, entry, write_facts, run);
+    entry->reason = format_text(results, run, describe_reason);
+    entry->log_excerpts = format_text(results, run, quote_logs);
+    run_entry_add_setup(results, run);
+    results_json_add_members(results, entry, write_extra_json, run);
     if (entry->is_measured) {
-        add_words(results, run, entry);
-        results_add_checked(results, &entry->unjudged);
+        add_descriptions(results, run, entry);
+        results_add_checked(results, &entry->unchecked);
     }
 
     return entry;
@@ -447,12 +447,12 @@ struct entry *run_entry_add_session(struct results *results, struct session *ses
     if (run == NULL)
         return NULL;
 
-    run->spec = (struct run_spec){ .header = session->header, .wants_account = true };
+    run->spec = (struct run_spec){ .header = session->header, .collects_details = true };
     text_copy(run->name, sizeof run->name, name);
     session_count_unreached(session);
-    run_result_of_monitor(&session->monitor, now_us, &run->result);
+    run_result_from_monitor(&session->monitor, now_us, &run->result);
 
     struct entry *entry = run_entry_add(results, run, name);
     free(run);
-    return results->lacks_memory ? NULL : entry;
+    return results->is_out_of_memory ? NULL : entry;
 }

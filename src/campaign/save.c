@@ -36,15 +36,15 @@ enum { FILE_STEM_BYTES = NAME_MAX - sizeof ".jsonl" };
 /* ---- files ---- */
 
 /* Writes FOLDER/NAME and the ending into `out`, and returns that. */
-static const char *join(char out[PATH_MAX], const char *folder, const char *name,
-                        const char *ending) {
-    struct text path = text_in(out, PATH_MAX);
+static const char *join_path(char out[PATH_MAX], const char *folder, const char *name,
+                             const char *suffix) {
+    struct text path = text_init(out, PATH_MAX);
 
     text_add(&path, folder);
     if (path.length > 0 && out[path.length - 1] != '/')
         text_add_char(&path, '/');
     text_add(&path, name);
-    text_add(&path, ending);
+    text_add(&path, suffix);
     return out;
 }
 
@@ -64,19 +64,19 @@ static void add_file_name(const char *name, struct text *out) {
 
 /* ---- the parts of a run ---- */
 
-enum err keep_trace(struct campaign_run *run, struct overwrite_policy overwrite, const char *path,
+enum err save_trace(struct campaign_run *run, struct overwrite_policy overwrite, const char *path,
                     struct err_info *info) {
-    const enum err err = campaign_run_need_trace(run, info);
+    const enum err err = campaign_run_ensure_trace(run, info);
 
     return err == ERR_NONE ? scratch_copy(run->scratch.trace, overwrite, path, info) : err;
 }
 
-enum err keep_record(struct entry *entry, struct campaign_run *run, struct err_info *info) {
+enum err save_load_record(struct entry *entry, struct campaign_run *run, struct err_info *info) {
     if (entry->record != NULL)
         return ERR_NONE;
 
     struct trace_source trace;
-    enum err err = campaign_run_need_trace(run, info);
+    enum err err = campaign_run_ensure_trace(run, info);
     if (err == ERR_NONE)
         err = trace_source_open(&trace, run->scratch.trace, info);
     if (err != ERR_NONE)
@@ -84,7 +84,7 @@ enum err keep_record(struct entry *entry, struct campaign_run *run, struct err_i
 
     entry->record = run_record_new(&run->spec.header);
     for (struct event event; trace_source_next(&trace, &event, &err, info) == ENGINE_EVENT;)
-        run_record_event(entry->record, &event);
+        run_record_on_event(entry->record, &event);
     run_record_end(entry->record, run->result.end_us);
 
     trace_source_close(&trace);
@@ -99,48 +99,49 @@ static enum err make_log_folder(struct trace_header header, const char *path,
                                info);
 
     const bool is_made = mkdir(path, 0777) == 0 || errno == EEXIST;
-    return is_made ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(errno), info);
+    return is_made ? ERR_NONE : output_error(path, ERR_WRITE, strerror(errno), info);
 }
 
 /* The nodes can write into their folder, so only its regular files are taken. */
 static enum err copy_logs(const struct campaign_run *run, const char *to, struct err_info *info) {
     DIR *folder = opendir(run->scratch.logs);
     if (folder == NULL)
-        return output_refuse(to, ERR_WRITE, strerror(errno), info);
+        return output_error(to, ERR_WRITE, strerror(errno), info);
 
     enum err err = make_log_folder(run->spec.header, to, info);
 
     for (const struct dirent *file; err == ERR_NONE && (file = readdir(folder)) != NULL;) {
         char log[PATH_MAX], copy[PATH_MAX];
         struct stat status;
-        if (lstat(join(log, run->scratch.logs, file->d_name, ""), &status) == 0 &&
+        if (lstat(join_path(log, run->scratch.logs, file->d_name, ""), &status) == 0 &&
             S_ISREG(status.st_mode))
             err = scratch_copy(log, (struct overwrite_policy){ .force = true },
-                               join(copy, to, file->d_name, ""), info);
+                               join_path(copy, to, file->d_name, ""), info);
     }
 
     closedir(folder);
     return err;
 }
 
-static enum err write_scenario(struct keep *self, const struct entry *entry,
+static enum err write_scenario(struct save_folder *self, const struct entry *entry,
                                const struct run_spec *spec, const char *path) {
-    if (entry->scenario == NULL && repeat_why_not(entry->record) != NULL)
+    if (entry->scenario == NULL && reproduce_unavailable_reason(entry->record) != NULL)
         return ERR_NONE;
 
-    FILE *file = output_open(self->overwrite, path, OUTPUT_KEPT, &self->info);
+    FILE *file = output_open(self->overwrite, path, OUTPUT_SAVED_SCENARIO, &self->info);
     if (file == NULL)
         return ERR_WRITE;
 
     struct text command = text_local(COMMAND_LINE_BYTES);
-    repeat_describe_file(&spec->header, path, entry->scenario != NULL ? spec->for_us : 0, &command);
-    print(file, OUTPUT_KEPT_BEGIN "%s\n# %s\n", entry->reason, command.data);
+    reproduce_describe_file(&spec->header, path,
+                            entry->scenario != NULL ? spec->min_duration_us : 0, &command);
+    print(file, OUTPUT_SAVED_SCENARIO_BEGIN "%s\n# %s\n", entry->reason, command.data);
 
     bool has_memory = true;
     if (entry->scenario != NULL)
-        has_memory = repeat_print_scenario(file, entry->scenario, &spec->header);
+        has_memory = reproduce_print_scenario(file, entry->scenario, &spec->header);
     else
-        repeat_print_recorded(file, entry->record);
+        reproduce_print_recorded(file, entry->record);
 
     const enum err err = output_close(file, path, &self->info);
     return has_memory ? err : ERR_NO_MEMORY;
@@ -148,52 +149,53 @@ static enum err write_scenario(struct keep *self, const struct entry *entry,
 
 /* ---- the folder ---- */
 
-static enum err make_folder(struct keep *self) {
-    for (unsigned number = 1; self->folder[0] == '\0'; number++) {
-        const char *path =
-            self->wanted != NULL ? self->wanted : text_temp("ringleader-failure-%u", number);
+static enum err make_folder(struct save_folder *self) {
+    for (unsigned number = 1; self->path[0] == '\0'; number++) {
+        const char *path = self->requested_path != NULL
+                               ? self->requested_path
+                               : text_temp("ringleader-failure-%u", number);
 
         output_make_parents(path, 0777);
-        if (mkdir(path, 0777) == 0 || (errno == EEXIST && self->wanted != NULL))
-            text_copy(self->folder, sizeof self->folder, path);
+        if (mkdir(path, 0777) == 0 || (errno == EEXIST && self->requested_path != NULL))
+            text_copy(self->path, sizeof self->path, path);
         else if (errno != EEXIST)
-            return output_refuse(path, ERR_WRITE, strerror(errno), &self->info);
+            return output_error(path, ERR_WRITE, strerror(errno), &self->info);
     }
 
     return ERR_NONE;
 }
 
-static void note_folder(const struct keep *self, struct results *results) {
+static void note_folder(const struct save_folder *self, struct results *results) {
     struct text folder = text_local(PATH_MAX);
-    text_addf(&folder, "%s", self->folder);
-    results_add_lines(results, &results->kept, folder.data);
+    text_addf(&folder, "%s", self->path);
+    results_add_lines(results, &results->saved_folders, folder.data);
 }
 
-void keep_only_report(struct keep *self, struct results *results) {
+void save_create_folder(struct save_folder *self, struct results *results) {
     if (self->err == ERR_NONE)
         self->err = make_folder(self);
     if (self->err == ERR_NONE)
         note_folder(self, results);
 }
 
-static void note_kept(const struct keep *self, struct results *results,
-                      const struct run_result *result, const char *trace) {
+static void note_saved(const struct save_folder *self, struct results *results,
+                       const struct run_result *result, const char *trace) {
     note_folder(self, results);
-    if (results->show[0] != '\0' || result->verdict.exit != EXIT_VIOLATED)
+    if (results->show_command[0] != '\0' || result->verdict.exit != EXIT_VIOLATED)
         return;
 
     struct text command = text_local(COMMAND_LINE_BYTES);
     text_add(&command, "ringleader ");
     text_add_shell_path(&command, trace);
     text_addf(&command, " --at %s", short_duration(run_failure_shown_us(result)).data);
-    results->show = results_copy(results, command.data);
+    results->show_command = results_copy(results, command.data);
 }
 
 /* Has another run of these results been kept under this name? "a b" and "a-b" get the same. */
-static bool is_name_taken(const struct keep *self, const struct results *results,
+static bool is_name_taken(const struct save_folder *self, const struct results *results,
                           const struct entry *entry, const char *name) {
     char path[PATH_MAX];
-    if (access(join(path, self->folder, name, ".jsonl"), F_OK) != 0)
+    if (access(join_path(path, self->path, name, ".jsonl"), F_OK) != 0)
         return false;
 
     for (size_t i = 0; i < results->count; i++) {
@@ -206,37 +208,38 @@ static bool is_name_taken(const struct keep *self, const struct results *results
     return false;
 }
 
-void keep_run(struct keep *self, struct results *results, struct entry *entry,
+void save_run(struct save_folder *self, struct results *results, struct entry *entry,
               struct campaign_run *run) {
     char path[PATH_MAX];
     struct text name = text_local(FILE_STEM_BYTES);
     add_file_name(entry->name, &name);
     if (is_name_taken(self, results, entry, name.data))
-        text_addf(&name, "--%" PRIu64, entry->place.position + 1);
+        text_addf(&name, "--%" PRIu64, entry->order.position + 1);
 
     if (self->err == ERR_NONE)
-        self->err = keep_record(entry, run, &self->info);
+        self->err = save_load_record(entry, run, &self->info);
     if (self->err == ERR_NONE)
         self->err = make_folder(self);
     if (self->err == ERR_NONE)
-        self->err = keep_trace(run, self->overwrite, join(path, self->folder, name.data, ".jsonl"),
-                               &self->info);
+        self->err = save_trace(run, self->overwrite,
+                               join_path(path, self->path, name.data, ".jsonl"), &self->info);
     if (self->err != ERR_NONE)
         return;
 
-    note_kept(self, results, &run->result, path);
+    note_saved(self, results, &run->result, path);
     if (access(run->scratch.logs, F_OK) == 0)
-        self->err = copy_logs(run, join(path, self->folder, name.data, "-logs"), &self->info);
+        self->err = copy_logs(run, join_path(path, self->path, name.data, "-logs"), &self->info);
     if (self->err == ERR_NONE)
-        self->err =
-            write_scenario(self, entry, &run->spec, join(path, self->folder, name.data, ".ring"));
+        self->err = write_scenario(self, entry, &run->spec,
+                                   join_path(path, self->path, name.data, ".ring"));
 }
 
-void keep_report(struct keep *self, const struct document *report, struct shard_number shard) {
+void save_campaign_report(struct save_folder *self, const struct document *report,
+                          struct shard_number shard) {
     const char *name = shard.count > 1 ? text_temp("report-%" PRIu64, shard.index) : "report";
     char path[PATH_MAX];
 
     if (self->err == ERR_NONE)
-        self->err = report_file_write(self->overwrite, join(path, self->folder, name, ".html"),
+        self->err = report_file_write(self->overwrite, join_path(path, self->path, name, ".html"),
                                       report, &self->info);
 }

@@ -17,12 +17,13 @@
 enum { SEEDS_LISTED_MAX = 10 };
 
 static bool is_series(const struct results *results) {
-    return results->total[SCENARIO_RUNS_EACH] > 0;
+    return results->total[SCENARIO_RUNS_PER_GROUP] > 0;
 }
 
 /* Has each row of the table only one run, so that there is nothing to count? */
-static bool has_plain_rows(const struct results *results) {
-    return results->total[SCENARIO_CONFIGURATIONS] > 0 && results->total[SCENARIO_RUNS_EACH] == 1;
+static bool has_one_run_per_row(const struct results *results) {
+    return results->total[SCENARIO_CONFIGURATIONS] > 0 &&
+           results->total[SCENARIO_RUNS_PER_GROUP] == 1;
 }
 
 static const char *heading_of(const struct results *results) {
@@ -31,7 +32,7 @@ static const char *heading_of(const struct results *results) {
 
 /* Does one entry say all that there is to say? */
 static bool is_single(const struct results *results) {
-    return results->count == 1 && results->unplayed == 0 && results->missing[0] == '\0' &&
+    return results->count == 1 && results->remaining == 0 && results->missing_shards[0] == '\0' &&
            !is_series(results);
 }
 
@@ -59,18 +60,18 @@ static void list_failed_seeds(const struct entry_group *group, struct text *out)
 
 /* Writes "17 passed, 3 failed", and what became of any others. */
 static void describe_counts(struct entry *const entry[], size_t count, struct text *out) {
-    uint64_t passed = 0, failed = 0, open = 0;
+    uint64_t passed = 0, failed = 0, inconclusive = 0;
     for (size_t i = 0; i < count; i++) {
-        passed += entry[i]->exit == EXIT_HOLDS;
+        passed += entry[i]->exit == EXIT_PASS;
         failed += entry[i]->exit == EXIT_VIOLATED;
-        open += entry[i]->exit == EXIT_INCONCLUSIVE;
+        inconclusive += entry[i]->exit == EXIT_INCONCLUSIVE;
     }
 
     text_addf(out, "%" PRIu64 " passed, %" PRIu64 " failed", passed, failed);
-    if (open > 0)
-        text_addf(out, ", %" PRIu64 " open", open);
-    if (count > passed + failed + open)
-        text_addf(out, ", %" PRIu64 " without a verdict", count - passed - failed - open);
+    if (inconclusive > 0)
+        text_addf(out, ", %" PRIu64 " open", inconclusive);
+    if (count > passed + failed + inconclusive)
+        text_addf(out, ", %" PRIu64 " without a verdict", count - passed - failed - inconclusive);
 }
 
 static int conclude(const struct results *results, struct text *reason) {
@@ -80,44 +81,44 @@ static int conclude(const struct results *results, struct text *reason) {
     }
 
     describe_counts(results->entry, results->count, reason);
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 /* ---- on a terminal ---- */
 
-static void announce(const struct results *results, const struct entry *entry,
-                     enum audience audience, struct document *out) {
+static void describe_entry(const struct results *results, const struct entry *entry,
+                           enum audience audience, struct document *out) {
     if (!is_series(results) || audience == FOR_VERBOSE ||
-        (has_plain_rows(results) && entry->advice[0] != '\0') ||
-        (entry->exit != EXIT_HOLDS && results_is_worst_so_far(results, entry)))
+        (has_one_run_per_row(results) && entry->advice[0] != '\0') ||
+        (entry->exit != EXIT_PASS && results_is_worst_so_far(results, entry)))
         entry_blocks_add(out, entry, audience);
 }
 
 /* A series that may lack runs has not passed. */
 static void add_series_verdict(const struct results *results, const struct entry_group *group,
                                struct document *out) {
-    const struct entry *shown = group->shown;
-    const bool is_cut = !results_are_complete(results) &&
-                        (int64_t)group->count < results->total[SCENARIO_RUNS_EACH];
-    const int exit = exit_code_worse(shown->exit, is_cut ? EXIT_INCONCLUSIVE : EXIT_HOLDS);
+    const struct entry *shown = group->worst;
+    const bool is_incomplete = !results_are_complete(results) &&
+                               (int64_t)group->count < results->total[SCENARIO_RUNS_PER_GROUP];
+    const int exit = exit_code_worse(shown->exit, is_incomplete ? EXIT_INCONCLUSIVE : EXIT_PASS);
     struct text counts = text_local(2 * RUN_LINE_BYTES);
 
     describe_counts(group->entry, group->count, &counts);
     list_failed_seeds(group, &counts);
-    document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_word(exit), shown->group, counts.data);
-    if (exit == EXIT_HOLDS)
+    document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_label(exit), shown->group, counts.data);
+    if (exit == EXIT_PASS)
         document_add_text(out, BLOCK_LINES, TONE_PLAIN, shown->advice);
 }
 
 static void add_series(const struct results *results, struct document *out) {
-    bool has_numbers = false;
+    bool has_metrics = false;
     for (size_t i = 0; i < results->count; i++)
-        has_numbers |= results->entry[i]->is_measured;
-    if (has_numbers)
+        has_metrics |= results->entry[i]->is_measured;
+    if (has_metrics)
         table_add(out, results,
                   &(struct table_style){ .heading = heading_of(results),
-                                         .has_verdicts = has_plain_rows(results) });
-    if (has_plain_rows(results))
+                                         .has_verdicts = has_one_run_per_row(results) });
+    if (has_one_run_per_row(results))
         return;
 
     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
@@ -127,7 +128,7 @@ static void add_series(const struct results *results, struct document *out) {
 static void add_busy_line(const struct results *results, struct document *out) {
     for (size_t i = 0; i < results->count; i++) {
         if (results->entry[i]->is_measured)
-            sections_add_busy(out, BLOCK_LINES, &results->entry[i]->summary);
+            sections_add_busy_note(out, BLOCK_LINES, &results->entry[i]->summary);
     }
 }
 
@@ -137,9 +138,9 @@ static bool needs_total(const struct results *results) {
         return results->exit != results->entry[0]->exit;
 
     struct entry_group first = { 0 };
-    return !is_series(results) || has_plain_rows(results) || !results_are_complete(results) ||
+    return !is_series(results) || has_one_run_per_row(results) || !results_are_complete(results) ||
            !table_next_group(results, &first) || first.count < results->count ||
-           first.shown->exit != results->exit;
+           first.worst->exit != results->exit;
 }
 
 static void add_ending(const struct results *results, enum audience audience,
@@ -150,12 +151,13 @@ static void add_ending(const struct results *results, enum audience audience,
         add_busy_line(results, out);
 
     /* A narration has begun with the subject. */
-    const bool was_narrated = audience != FOR_QUIET && !is_series(results) && results->line != NULL;
+    const bool was_narrated =
+        audience != FOR_QUIET && !is_series(results) && results->command_line != NULL;
     if (results->total[SCENARIO_REAL_RUNS] > 0 && !was_narrated)
         document_add(out, BLOCK_LINES, "under test: %s", results->subject);
     entry_blocks_add_setup(out, results);
     if (needs_total(results))
-        document_add(out, BLOCK_RESULT, "%s\t%s", verdict_word(results->exit), results->reason);
+        document_add(out, BLOCK_RESULT, "%s\t%s", verdict_label(results->exit), results->reason);
 }
 
 /* ---- in a report ---- */
@@ -173,13 +175,13 @@ static void add_overview(const struct results *results, struct document *out) {
 
     for (size_t i = 0; i < results->count; i++) {
         if (results->entry[i]->record != NULL) {
-            sections_define_numbers(out, &results->entry[i]->record->header);
+            sections_define_metrics(out, &results->entry[i]->record->header);
             break;
         }
     }
 
     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
-        entry_blocks_add_section(out, results, group.shown);
+        entry_blocks_add_section(out, results, group.worst);
 }
 
 static void describe(const struct results *results, enum audience audience, struct document *out) {
@@ -193,10 +195,10 @@ static void describe(const struct results *results, enum audience audience, stru
 
 const struct results_kind scenario_results = {
     .name = "run",
-    .total[SCENARIO_RUNS_EACH] = { "series_length", TOTAL_IS_MAXIMUM },
+    .total[SCENARIO_RUNS_PER_GROUP] = { "series_length", TOTAL_IS_MAXIMUM },
     .total[SCENARIO_REAL_RUNS] = { "real_clusters", TOTAL_IS_SUM },
     .total[SCENARIO_CONFIGURATIONS] = { "configurations", TOTAL_IS_MAXIMUM },
     .conclude = conclude,
-    .announce = announce,
+    .describe_entry = describe_entry,
     .describe = describe,
 };

@@ -46,7 +46,7 @@ enum err scratch_copy(const char *from, struct overwrite_policy overwrite, const
                       struct err_info *info) {
     FILE *in = fopen(from, "re");
     if (in == NULL)
-        return output_refuse(to, ERR_WRITE, strerror(errno), info);
+        return output_error(to, ERR_WRITE, strerror(errno), info);
 
     FILE *out = output_open(overwrite, to, OUTPUT_TRACE, info);
     char block[BUFSIZ];

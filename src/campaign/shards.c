@@ -23,13 +23,13 @@ enum { LINE_BYTES_MAX = 1 << 30, MISSING_LISTED_MAX = 40 };
 struct saved_shard {
     struct saved_shard *next;
     struct results results;
-    bool is_repeated;
+    bool is_duplicate;
 };
 
 /* ---- reading ---- */
 
-static enum err check_same(const struct results *first, const struct results *other,
-                           struct err_info *info) {
+static enum err check_same_campaign(const struct results *first, const struct results *other,
+                                    struct err_info *info) {
     if (first->kind != other->kind || first->shard.count != other->shard.count ||
         !text_equal(first->command, other->command))
         return err_describe(info, ERR_USAGE,
@@ -59,9 +59,9 @@ static bool is_preferred(const struct results *one, const struct results *other)
         return failed > other_failed;
     if (results_are_complete(one) != results_are_complete(other))
         return results_are_complete(one);
-    if (one->played != other->played)
-        return one->played > other->played;
-    return results_count_exit(one, EXIT_HOLDS) > results_count_exit(other, EXIT_HOLDS);
+    if (one->executed != other->executed)
+        return one->executed > other->executed;
+    return results_count_exit(one, EXIT_PASS) > results_count_exit(other, EXIT_PASS);
 }
 
 static void free_shard(struct saved_shard *shard) {
@@ -75,17 +75,17 @@ static void insert(struct shards *self, struct saved_shard *shard) {
     while (*link != NULL && (*link)->results.shard.index < index)
         link = &(*link)->next;
 
-    struct saved_shard *known = *link;
-    if (known == NULL || known->results.shard.index != index) {
-        shard->next = known;
+    struct saved_shard *existing = *link;
+    if (existing == NULL || existing->results.shard.index != index) {
+        shard->next = existing;
         *link = shard;
         return;
     }
 
-    shard->next = known->next;
-    *link = is_preferred(&shard->results, &known->results) ? shard : known;
-    (*link)->is_repeated = true;
-    free_shard(*link == shard ? known : shard);
+    shard->next = existing->next;
+    *link = is_preferred(&shard->results, &existing->results) ? shard : existing;
+    (*link)->is_duplicate = true;
+    free_shard(*link == shard ? existing : shard);
 }
 
 static enum err read_shard(struct shards *self, const char *object, struct err_info *info) {
@@ -95,7 +95,7 @@ static enum err read_shard(struct shards *self, const char *object, struct err_i
 
     enum err err = results_json_read(object, self->kinds, &shard->results, info);
     if (err == ERR_NONE && self->first != NULL)
-        err = check_same(&self->first->results, &shard->results, info);
+        err = check_same_campaign(&self->first->results, &shard->results, info);
 
     if (err == ERR_NONE)
         insert(self, shard);
@@ -112,8 +112,8 @@ static const char *find_results(const char *line, const char *end) {
          (at = memmem(at, (size_t)(end - at), RESULTS_BEGIN, strlen(RESULTS_BEGIN))) != NULL; at++)
         last = at;
 
-    size_t wrong;
-    return last != NULL && json_check(last, (size_t)(end - last), &wrong) ? last : NULL;
+    size_t error_offset;
+    return last != NULL && json_validate(last, (size_t)(end - last), &error_offset) ? last : NULL;
 }
 
 /* Collects the lines of a pretty-printed object, whose outer braces are not indented, in *joined.
@@ -133,8 +133,8 @@ static enum err join_line(struct buffer *joined, const char *line, const char *e
     if (!buffer_add(joined, line, (size_t)(end - line)))
         return ERR_NO_MEMORY;
 
-    size_t wrong;
-    if ((first == '{' || first == '}') && json_check(joined->data, joined->end, &wrong) &&
+    size_t error_offset;
+    if ((first == '{' || first == '}') && json_validate(joined->data, joined->end, &error_offset) &&
         json_find(joined->data, RESULTS_KEY) != NULL)
         *out = joined->data;
     if (first == '}' || *out != NULL)
@@ -165,7 +165,7 @@ enum err shards_read(struct shards *self, struct lines *file, struct err_info *i
     free(joined.data);
     if (err == ERR_NONE && !has_any)
         print(stderr, "ringleader: %s has no whole line of results\n", file->path);
-    return err == ERR_USAGE ? lines_refuse(file, 1, info->text, info) : err;
+    return err == ERR_USAGE ? lines_error(file, 1, info->text, info) : err;
 }
 
 /* ---- adding up ---- */
@@ -175,9 +175,9 @@ static void list_missing(const struct saved_shard *shard, struct text *out) {
     int listed = 0;
 
     for (uint64_t index = 1; index <= count && listed <= MISSING_LISTED_MAX; index++) {
-        const bool is_there = shard != NULL && shard->results.shard.index == index;
-        const bool is_complete = is_there && results_are_complete(&shard->results);
-        if (is_there)
+        const bool is_present = shard != NULL && shard->results.shard.index == index;
+        const bool is_complete = is_present && results_are_complete(&shard->results);
+        if (is_present)
             shard = shard->next;
         if (is_complete)
             continue;
@@ -189,9 +189,9 @@ static void list_missing(const struct saved_shard *shard, struct text *out) {
     }
 }
 
-enum err shards_add_up(struct shards *self, struct results *out, struct err_info *info) {
+enum err shards_merge(struct shards *self, struct results *out, struct err_info *info) {
     if (self->first == NULL)
-        return err_describe(info, ERR_CUT_SHORT, "there are no results to add up");
+        return err_describe(info, ERR_TRUNCATED, "there are no results to add up");
 
     const struct results *first = &self->first->results;
     struct text missing = text_local(2000);
@@ -202,15 +202,16 @@ enum err shards_add_up(struct shards *self, struct results *out, struct err_info
     out->command = first->command;
     out->subject = first->subject;
     out->scenarios_hash = first->scenarios_hash;
-    out->missing = first->shard.count > 1 ? results_copy(out, missing.data) : first->missing;
+    out->missing_shards =
+        first->shard.count > 1 ? results_copy(out, missing.data) : first->missing_shards;
 
     for (struct saved_shard *shard = self->first; shard != NULL; shard = shard->next) {
         const struct shard_number number = shard->results.shard;
-        if (shard->is_repeated)
+        if (shard->is_duplicate)
             print(stderr,
                   "ringleader: shard %" PRIu64 "/%" PRIu64 " is repeated, and counts once\n",
                   number.index, number.count);
-        results_absorb(out, &shard->results);
+        results_merge(out, &shard->results);
     }
 
     return ERR_NONE;

@@ -11,19 +11,19 @@
 #include "core/trace/summary.h"
 #include "report/document.h"
 
-#define UNENDED_RANK (INT64_MAX / 2)
+#define ONGOING_RANK (INT64_MAX / 2)
 
 enum { ROW_BYTES = 2000, GAP_COLS = 2 };
 
 /* ---- groups ---- */
 
-static bool is_shown_instead(const struct entry *entry, const struct entry *shown) {
-    if (entry->is_skipped != shown->is_skipped)
-        return shown->is_skipped;
-    if (entry->exit == shown->exit)
-        return entry->record != NULL && shown->record == NULL;
+static bool is_better_representative(const struct entry *entry, const struct entry *worst_entry) {
+    if (entry->is_skipped != worst_entry->is_skipped)
+        return worst_entry->is_skipped;
+    if (entry->exit == worst_entry->exit)
+        return entry->record != NULL && worst_entry->record == NULL;
 
-    return exit_code_worse(shown->exit, entry->exit) != shown->exit;
+    return exit_code_worse(worst_entry->exit, entry->exit) != worst_entry->exit;
 }
 
 bool table_next_group(const struct results *results, struct entry_group *group) {
@@ -31,12 +31,12 @@ bool table_next_group(const struct results *results, struct entry_group *group) 
     if (at == results->count)
         return false;
 
-    *group = (struct entry_group){ .entry = &results->entry[at], .shown = results->entry[at] };
-    for (; at < results->count && text_equal(results->entry[at]->group, group->shown->group);
+    *group = (struct entry_group){ .entry = &results->entry[at], .worst = results->entry[at] };
+    for (; at < results->count && text_equal(results->entry[at]->group, group->worst->group);
          at++) {
         group->count++;
-        if (is_shown_instead(results->entry[at], group->shown))
-            group->shown = results->entry[at];
+        if (is_better_representative(results->entry[at], group->worst))
+            group->worst = results->entry[at];
     }
 
     return true;
@@ -51,25 +51,27 @@ bool table_is_interrupted(const struct entry_group *group) {
     return true;
 }
 
-static int64_t rank_of(const struct summary *summary, enum summary_number number) {
-    const int64_t value = summary_value(summary, number);
-    if (value != SUMMARY_UNMEASURED && number == SUMMARY_DOWNTIME && summary->is_lower_bound)
-        return UNENDED_RANK + value;
+static int64_t rank_of(const struct summary *summary, enum summary_metric metric) {
+    const int64_t value = summary_value(summary, metric);
+    if (value != SUMMARY_UNMEASURED && metric == SUMMARY_DOWNTIME && summary->is_lower_bound)
+        return ONGOING_RANK + value;
     if (value != SUMMARY_UNMEASURED)
-        return number < SUMMARY_TIMES && summary->goes_on[number] ? UNENDED_RANK + value : value;
-    if (number == SUMMARY_FAILOVER && summary->leadership == LEADERSHIP_VACANT)
-        return UNENDED_RANK + summary->failover_due_us;
-    return number == SUMMARY_FAILOVER && summary_needed_no_failover(summary) ? 0
+        return metric < SUMMARY_TIME_METRIC_COUNT && summary->is_ongoing[metric]
+                   ? ONGOING_RANK + value
+                   : value;
+    if (metric == SUMMARY_FAILOVER && summary->leadership == LEADERSHIP_VACANT)
+        return ONGOING_RANK + summary->failover_due_us;
+    return metric == SUMMARY_FAILOVER && summary_needed_no_failover(summary) ? 0
                                                                              : SUMMARY_UNMEASURED;
 }
 
-int64_t table_rank(const struct entry *entry, enum summary_number number) {
-    return entry->is_measured ? rank_of(&entry->summary, number) : SUMMARY_UNMEASURED;
+int64_t table_rank(const struct entry *entry, enum summary_metric metric) {
+    return entry->is_measured ? rank_of(&entry->summary, metric) : SUMMARY_UNMEASURED;
 }
 
 /* ---- cells ---- */
 
-struct short_text table_fault_length(int64_t us) {
+struct short_text table_format_fault_duration(int64_t us) {
     return short_format("%lld s", (long long)((us + US_PER_S / 2) / US_PER_S));
 }
 
@@ -78,29 +80,30 @@ struct ranked_entry {
     const struct entry *entry;
 };
 
-struct table_maker {
+struct table_builder {
     const struct table_style *style;
     struct ranked_entry *ranked; /* room for all entries */
-    bool is_of_store;            /* the table at hand has the numbers of the entries' store */
+    bool is_store_table;         /* the table at hand has the numbers of the entries' store */
     unsigned columns;            /* a bit for each that is shown */
 
     /* What has to be explained. */
-    bool has_dash, has_none, has_not_come, has_unended, has_busy, has_medians, has_gaps, has_length;
+    bool has_dash, has_none, has_pending_failover, has_ongoing, has_busy, has_medians, has_gaps,
+        has_fault_duration;
 };
 
 /* These two tell where the values of the columns up to APP_COLUMN are. */
-static struct summary summary_in(const struct table_maker *self, const struct entry *entry,
+static struct summary summary_in(const struct table_builder *self, const struct entry *entry,
                                  int column) {
-    const struct summary *summary = self->is_of_store ? &entry->store : &entry->summary;
+    const struct summary *summary = self->is_store_table ? &entry->store : &entry->summary;
     return column == APP_COLUMN ? summary_of_app(summary) : *summary;
 }
 
-static enum summary_number number_in(int column) {
-    return column == APP_COLUMN ? SUMMARY_DOWNTIME : (enum summary_number)column;
+static enum summary_metric metric_in(int column) {
+    return column == APP_COLUMN ? SUMMARY_DOWNTIME : (enum summary_metric)column;
 }
 
-static int64_t rank_in(const struct table_maker *self, const struct entry *entry, int column) {
-    if (!entry->is_measured || (self->is_of_store && !entry->has_store))
+static int64_t rank_in(const struct table_builder *self, const struct entry *entry, int column) {
+    if (!entry->is_measured || (self->is_store_table && !entry->has_store))
         return SUMMARY_UNMEASURED;
     if (column == REPEATED_COLUMN || column == SKIPPED_COLUMN) {
         const struct job_summary jobs = summary_in(self, entry, column).jobs;
@@ -112,23 +115,23 @@ static int64_t rank_in(const struct table_maker *self, const struct entry *entry
         const int64_t count = column == LOST_JOBS_COLUMN ? app.lost_jobs : app.duplicate_jobs;
         return app.has_jobs ? count : SUMMARY_UNMEASURED;
     }
-    if (column != FIGURE_COLUMN) {
+    if (column != EXTRA_COLUMN) {
         const struct summary summary = summary_in(self, entry, column);
-        return rank_of(&summary, number_in(column));
+        return rank_of(&summary, metric_in(column));
     }
 
-    return self->style->figure_cell != NULL ? entry->figure[self->style->figure]
-                                            : SUMMARY_UNMEASURED;
+    return self->style->format_extra != NULL ? entry->metric[self->style->extra_metric]
+                                             : SUMMARY_UNMEASURED;
 }
 
-static int by_rank(const void *a, const void *b) {
+static int compare_ranks(const void *a, const void *b) {
     const struct ranked_entry *one = a, *other = b;
 
     return (one->rank > other->rank) - (one->rank < other->rank);
 }
 
 /* Sorts the runs that have measured a column into self->ranked, and returns their number. */
-static size_t sort_column(struct table_maker *self, const struct entry_group *group, int column) {
+static size_t sort_column(struct table_builder *self, const struct entry_group *group, int column) {
     size_t count = 0;
     for (size_t i = 0; i < group->count; i++) {
         const int64_t rank = rank_in(self, group->entry[i], column);
@@ -136,47 +139,47 @@ static size_t sort_column(struct table_maker *self, const struct entry_group *gr
             self->ranked[count++] = (struct ranked_entry){ rank, group->entry[i] };
     }
 
-    qsort(self->ranked, count, sizeof *self->ranked, by_rank);
+    qsort(self->ranked, count, sizeof *self->ranked, compare_ranks);
     self->has_gaps |= count > 0 && count < group->count;
     return count;
 }
 
 /* Returns the cell of the run with this index among `count` that are sorted. */
-static struct short_text make_cell(struct table_maker *self, int column, size_t index,
+static struct short_text make_cell(struct table_builder *self, int column, size_t index,
                                    size_t count) {
-    if (column == FIGURE_COLUMN)
-        return self->style->figure_cell(self->ranked[index].rank);
+    if (column == EXTRA_COLUMN)
+        return self->style->format_extra(self->ranked[index].rank);
     if (column > APP_COLUMN)
         return short_count((uint64_t)self->ranked[index].rank);
 
-    const enum summary_number number = number_in(column);
+    const enum summary_metric metric = metric_in(column);
     struct summary summary = summary_in(self, self->ranked[index].entry, column);
-    const int64_t value = summary_value(&summary, number);
+    const int64_t value = summary_value(&summary, metric);
 
     /* A run that was slowed down moves the median, wherever it is ranked. */
-    for (size_t i = 0; i < count && number < SUMMARY_TIMES && value > 0; i++) {
-        summary.is_busy[number] |= summary_in(self, self->ranked[i].entry, column).is_busy[number];
-        self->has_busy |= summary.is_busy[number];
+    for (size_t i = 0; i < count && metric < SUMMARY_TIME_METRIC_COUNT && value > 0; i++) {
+        summary.is_busy[metric] |= summary_in(self, self->ranked[i].entry, column).is_busy[metric];
+        self->has_busy |= summary.is_busy[metric];
     }
 
-    const bool is_unended = self->ranked[index].rank >= UNENDED_RANK;
-    self->has_unended |=
-        value != SUMMARY_UNMEASURED && number < SUMMARY_TIMES && summary.goes_on[number];
-    self->has_not_come |= value == SUMMARY_UNMEASURED && is_unended;
-    self->has_none |= value == SUMMARY_UNMEASURED && !is_unended;
+    const bool is_ongoing = self->ranked[index].rank >= ONGOING_RANK;
+    self->has_ongoing |= value != SUMMARY_UNMEASURED && metric < SUMMARY_TIME_METRIC_COUNT &&
+                         summary.is_ongoing[metric];
+    self->has_pending_failover |= value == SUMMARY_UNMEASURED && is_ongoing;
+    self->has_none |= value == SUMMARY_UNMEASURED && !is_ongoing;
 
-    const struct short_text cell = summary_cell(&summary, number);
+    const struct short_text cell = summary_cell(&summary, metric);
     const int64_t fault_us = self->ranked[index].entry->fault_us;
-    if (number != SUMMARY_LOST_WRITES || value == 0 || fault_us == 0)
+    if (metric != SUMMARY_LOST_WRITES || value == 0 || fault_us == 0)
         return cell;
 
-    self->has_length = true;
-    return short_format("%s (%s)", cell.data, table_fault_length(fault_us).data);
+    self->has_fault_duration = true;
+    return short_format("%s (%s)", cell.data, table_format_fault_duration(fault_us).data);
 }
 
 /* ---- the table ---- */
 
-static const char *heading_of(const struct table_maker *self, int column) {
+static const char *heading_of(const struct table_builder *self, int column) {
     switch (column) {
     case APP_COLUMN:
         return SUMMARY_APP_NAME;
@@ -188,14 +191,14 @@ static const char *heading_of(const struct table_maker *self, int column) {
         return "lost jobs";
     case DUPLICATE_JOBS_COLUMN:
         return "duplicate jobs";
-    case FIGURE_COLUMN:
-        return self->style->figure_heading;
+    case EXTRA_COLUMN:
+        return self->style->extra_heading;
     default:
         return summary_info[column].name;
     }
 }
 
-static bool has_column(const struct table_maker *self, int column) {
+static bool has_column(const struct table_builder *self, int column) {
     return (self->columns >> column & 1) != 0;
 }
 
@@ -207,7 +210,7 @@ struct table_line {
 };
 
 /* Adds a line whose layout the document's format chooses. */
-static void add_cells(const struct table_maker *self, const struct table_line *line,
+static void add_cells(const struct table_builder *self, const struct table_line *line,
                       struct document *document) {
     struct text text = text_local(ROW_BYTES);
     text_addf(&text, "%.200s", line->name);
@@ -222,7 +225,7 @@ static void add_cells(const struct table_maker *self, const struct table_line *l
 }
 
 /* Adds a line with fixed widths.  A cell that is too wide takes from the gaps. */
-static void add_aligned(const struct table_maker *self, const struct table_line *line,
+static void add_aligned(const struct table_builder *self, const struct table_line *line,
                         struct document *document) {
     struct text text = text_local(ROW_BYTES);
     int end_col = self->style->name_cols;
@@ -235,7 +238,7 @@ static void add_aligned(const struct table_maker *self, const struct table_line 
 
         end_col += GAP_COLS + text_columns(heading_of(self, column));
         text_add_char(&text, ' ');
-        text_add_blanks(&text, end_col - text_columns(text.data) - text_columns(cell));
+        text_add_spaces(&text, end_col - text_columns(text.data) - text_columns(cell));
         text_add(&text, cell);
     }
 
@@ -244,7 +247,7 @@ static void add_aligned(const struct table_maker *self, const struct table_line 
     document_add_text(document, BLOCK_CODE, line->tone, text.data);
 }
 
-static void add_line(const struct table_maker *self, const struct table_line *line,
+static void add_line(const struct table_builder *self, const struct table_line *line,
                      struct document *document) {
     if (self->style->name_cols > 0)
         add_aligned(self, line, document);
@@ -252,9 +255,9 @@ static void add_line(const struct table_maker *self, const struct table_line *li
         add_cells(self, line, document);
 }
 
-static void add_head(const struct table_maker *self, struct document *document) {
+static void add_header(const struct table_builder *self, struct document *document) {
     struct table_line head = { BLOCK_TABLE, .name = self->style->heading,
-                               .verdict = self->is_of_store ? NULL : "verdict" };
+                               .verdict = self->is_store_table ? NULL : "verdict" };
     for (int column = 0; column < TABLE_COLUMNS; column++) {
         if (has_column(self, column))
             head.cell[column] = short_format("%s", heading_of(self, column));
@@ -264,17 +267,18 @@ static void add_head(const struct table_maker *self, struct document *document) 
 }
 
 /* Without a document, this only notes what the legend has to explain. */
-static void add_rows(struct table_maker *self, const struct entry_group *group,
+static void add_rows(struct table_builder *self, const struct entry_group *group,
                      struct document *document) {
     if (self->style->omits_interrupted && table_is_interrupted(group))
         return;
 
-    const struct entry *shown = group->shown;
+    const struct entry *worst_entry = group->worst;
     struct table_line median = {
         BLOCK_ROW,
-        .tone = shown->exit == EXIT_VIOLATED && !self->is_of_store ? TONE_BAD : TONE_PLAIN,
-        .name = text_temp("%s%s%s", shown->group, shown->label[0] != '\0' ? " " : "", shown->label),
-        .verdict = self->style->has_verdicts ? entry_verdict_word(shown) : NULL,
+        .tone = worst_entry->exit == EXIT_VIOLATED && !self->is_store_table ? TONE_BAD : TONE_PLAIN,
+        .name = text_temp("%s%s%s", worst_entry->group, worst_entry->label[0] != '\0' ? " " : "",
+                          worst_entry->label),
+        .verdict = self->style->has_verdicts ? entry_verdict_word(worst_entry) : NULL,
     };
     struct table_line worst = { BLOCK_ROW, .name = text_temp("  worst of %s",
                                                              short_count(group->count).data) };
@@ -285,9 +289,9 @@ static void add_rows(struct table_maker *self, const struct entry_group *group,
 
         const size_t count = sort_column(self, group, column);
         const size_t middle = percentile_index(count, PERCENTILE_MEDIAN);
-        const bool is_unread = self->is_of_store && column == SUMMARY_LOST_WRITES;
-        const struct short_text gap = short_format("%s", is_unread ? "not checked" : "-");
-        self->has_dash |= count == 0 && !is_unread;
+        const bool is_unchecked = self->is_store_table && column == SUMMARY_LOST_WRITES;
+        const struct short_text gap = short_format("%s", is_unchecked ? "not checked" : "-");
+        self->has_dash |= count == 0 && !is_unchecked;
         median.cell[column] = count > 0 ? make_cell(self, column, middle, count) : gap;
         worst.cell[column] = count > 0 ? make_cell(self, column, count - 1, count) : gap;
     }
@@ -299,29 +303,29 @@ static void add_rows(struct table_maker *self, const struct entry_group *group,
         add_line(self, &worst, document);
 }
 
-static void add_legend(const struct table_maker *self, struct document *document) {
+static void add_legend(const struct table_builder *self, struct document *document) {
     if (self->has_medians)
-        document_add(document, BLOCK_REMARK, "The upper row has the medians%s.",
+        document_add(document, BLOCK_NOTE, "The upper row has the medians%s.",
                      self->has_gaps ? ", each of the runs that have measured it" : "");
     if (self->has_dash)
-        document_add(document, BLOCK_REMARK, "-: This was not measured.");
+        document_add(document, BLOCK_NOTE, "-: This was not measured.");
     if (self->has_none)
-        document_add(document, BLOCK_REMARK, "none: No other node had to take over.");
-    if (self->has_not_come)
-        document_add(document, BLOCK_REMARK, SUMMARY_NOT_COME ": " SUMMARY_NOT_COME_MEANS);
-    if (self->has_unended)
-        document_add(document, BLOCK_REMARK, SUMMARY_GOES_ON_MARK ": " SUMMARY_GOES_ON_MEANS);
-    if (self->has_length)
-        document_add(document, BLOCK_REMARK,
+        document_add(document, BLOCK_NOTE, "none: No other node had to take over.");
+    if (self->has_pending_failover)
+        document_add(document, BLOCK_NOTE, SUMMARY_PENDING_MARK ": " SUMMARY_PENDING_LEGEND);
+    if (self->has_ongoing)
+        document_add(document, BLOCK_NOTE, SUMMARY_ONGOING_MARK ": " SUMMARY_ONGOING_LEGEND);
+    if (self->has_fault_duration)
+        document_add(document, BLOCK_NOTE,
                      "(T): The length of the fault. A longer one can lose more: --set fault-time.");
-    if (self->has_busy && !document->has_told_busy)
-        document_add(document, BLOCK_REMARK,
+    if (self->has_busy && !document->has_busy_note)
+        document_add(document, BLOCK_NOTE,
                      "%s: The machine was busy, which may have changed this time. Lower --jobs.",
                      SUMMARY_BUSY_MARK);
-    document->has_told_busy |= self->has_busy;
+    document->has_busy_note |= self->has_busy;
 }
 
-static unsigned measured_columns(const struct table_maker *self, const struct results *results) {
+static unsigned measured_columns(const struct table_builder *self, const struct results *results) {
     unsigned columns = 0;
     for (int column = 0; column < TABLE_COLUMNS; column++) {
         for (size_t i = 0; i < results->count; i++)
@@ -332,7 +336,7 @@ static unsigned measured_columns(const struct table_maker *self, const struct re
     return columns;
 }
 
-static bool is_all_zero(const struct table_maker *self, const struct entry_group *group) {
+static bool is_all_zero(const struct table_builder *self, const struct entry_group *group) {
     for (size_t i = 0; i < group->count; i++) {
         for (int column = 0; column < TABLE_COLUMNS; column++) {
             if (rank_in(self, group->entry[i], column) > 0)
@@ -343,11 +347,11 @@ static bool is_all_zero(const struct table_maker *self, const struct entry_group
     return true;
 }
 
-static void add_store_table(struct table_maker *self, const struct results *results,
+static void add_store_table(struct table_builder *self, const struct results *results,
                             struct document *document) {
     static const struct table_style store_style = { .heading = "the store itself" };
     self->style = &store_style;
-    self->is_of_store = true;
+    self->is_store_table = true;
     self->columns = measured_columns(self, results) | 1U << SUMMARY_LOST_WRITES;
 
     int rows = 0;
@@ -356,32 +360,32 @@ static void add_store_table(struct table_maker *self, const struct results *resu
             continue;
 
         if (rows++ == 0)
-            add_head(self, document);
+            add_header(self, document);
         add_rows(self, &group, document);
     }
 }
 
 /* Returns false if there is no entry, or no memory.  Otherwise the caller frees self->ranked. */
-static bool begin_table(struct table_maker *self, const struct results *results,
+static bool begin_table(struct table_builder *self, const struct results *results,
                         const struct table_style *style, struct document *document) {
     if (results->count == 0)
         return false;
 
-    *self = (struct table_maker){ style, calloc(results->count, sizeof *self->ranked),
-                                  .columns = style->columns };
-    document->lacks_memory |= self->ranked == NULL;
+    *self = (struct table_builder){ style, calloc(results->count, sizeof *self->ranked),
+                                    .columns = style->columns };
+    document->is_out_of_memory |= self->ranked == NULL;
     return self->ranked != NULL;
 }
 
 /* Adds the rows with fewer than `runs` entries, and all that follows the rows. */
-static void finish_table(struct table_maker *self, const struct results *results, size_t runs,
+static void finish_table(struct table_builder *self, const struct results *results, size_t runs,
                          struct document *document) {
     for (struct entry_group group = { 0 }; table_next_group(results, &group);)
         add_rows(self, &group, group.count < runs ? document : NULL);
 
     if (has_column(self, APP_COLUMN) && has_column(self, SUMMARY_LOST_WRITES))
         document_add(
-            document, BLOCK_REMARK, "lost writes: Those of ringleader's own clients%s.",
+            document, BLOCK_NOTE, "lost writes: Those of ringleader's own clients%s.",
             has_column(self, DUPLICATE_JOBS_COLUMN)
                 ? ""
                 : ", not of your application. To count its jobs, give --begins and --ends");
@@ -393,26 +397,26 @@ static void finish_table(struct table_maker *self, const struct results *results
 
 void table_add(struct document *document, const struct results *results,
                const struct table_style *style) {
-    struct table_maker self;
+    struct table_builder self;
     if (!begin_table(&self, results, style, document))
         return;
 
     self.columns = measured_columns(&self, results);
-    add_head(&self, document);
+    add_header(&self, document);
     finish_table(&self, results, SIZE_MAX, document);
 }
 
 /* ---- row by row ---- */
 
-void table_stream_head(struct document *document, const struct table_style *style) {
-    add_head(&(struct table_maker){ style, .columns = style->columns }, document);
+void table_stream_header(struct document *document, const struct table_style *style) {
+    add_header(&(struct table_builder){ style, .columns = style->columns }, document);
 }
 
 void table_stream_entry(struct document *document, const struct results *results,
                         const struct table_style *style, const struct entry *entry, size_t runs) {
     struct results row = { .entry = calloc(results->count, sizeof(struct entry *)) };
     if (row.entry == NULL) {
-        document->lacks_memory = true;
+        document->is_out_of_memory = true;
         return;
     }
 
@@ -421,7 +425,7 @@ void table_stream_entry(struct document *document, const struct results *results
             row.entry[row.count++] = results->entry[i];
     }
 
-    struct table_maker self;
+    struct table_builder self;
     struct entry_group group = { 0 };
     if (row.count >= runs && table_next_group(&row, &group) && row.entry[row.count - 1] == entry &&
         begin_table(&self, &row, style, document)) {
@@ -434,7 +438,7 @@ void table_stream_entry(struct document *document, const struct results *results
 
 void table_stream_end(struct document *document, const struct results *results,
                       const struct table_style *style, size_t runs) {
-    struct table_maker self;
+    struct table_builder self;
     if (begin_table(&self, results, style, document))
         finish_table(&self, results, runs, document);
 }

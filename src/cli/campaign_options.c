@@ -18,7 +18,7 @@
 enum { SCRATCH_BYTES_MAX = 256 << 20 };
 
 static struct shard_number shard_of(const struct options *options) {
-    return options_has(options, "shard") ? options_value(options, "shard").part
+    return options_has(options, "shard") ? options_value(options, "shard").shard
                                          : (struct shard_number){ 1, 1 };
 }
 
@@ -31,8 +31,8 @@ struct campaign_limits options_limits(const struct options *options) {
         .jobs = (int)options_number(options, "jobs", 0),
         .scratch_bytes_max = needs_traces ? 0 : SCRATCH_BYTES_MAX,
         .hides_progress = options_has(options, "quiet"),
-        .executor[PLAY_ON_THREADS] = command_set.threads,
-        .executor[PLAY_IN_WORKERS] = command_set.workers,
+        .executor[CAMPAIGN_THREADS] = command_set.threads,
+        .executor[CAMPAIGN_WORKERS] = command_set.workers,
     };
 }
 
@@ -45,12 +45,12 @@ static enum audience audience_of(const struct options *options) {
 
 /* Is this option a --report whose file no earlier one has named? */
 static bool is_new_report(const struct options *options, int index) {
-    const struct option_given *given = &options->given[index];
-    if (!text_equal(given->name, "report"))
+    const struct parsed_option *option = &options->given[index];
+    if (!text_equal(option->name, "report"))
         return false;
 
-    for (const struct option_given *earlier = options->given; earlier < given; earlier++) {
-        if (text_equal(earlier->name, "report") && text_equal(earlier->text, given->text))
+    for (const struct parsed_option *earlier = options->given; earlier < option; earlier++) {
+        if (text_equal(earlier->name, "report") && text_equal(earlier->text, option->text))
             return false;
     }
 
@@ -78,20 +78,20 @@ struct reporter_request options_reporter(const struct options *options) {
 
     return (struct reporter_request){
         .out = trace != NULL && text_equal(trace, "-") ? stderr : stdout,
-        .format = (enum results_format)options_value(options, "format").word_index,
+        .format = (enum results_format)options_value(options, "format").choice_index,
         .audience = audience_of(options),
         .shard = shard_of(options),
         .report = report_of(options),
-        .keep = options_text(options, "keep"),
+        .save_path = options_text(options, "keep"),
         .trace = trace,
     };
 }
 
 struct run_spec options_run_spec(const struct options *options) {
     return (struct run_spec){
-        .required = options_word_bits(options, "require", 0),
+        .required = options_choice_bits(options, "require", 0),
         .speed_permille = (uint32_t)options_value(options, "speed").speed_permille,
         .overwrite = options_overwrite_policy(options),
-        .wants_account = true,
+        .collects_details = true,
     };
 }

@@ -10,11 +10,11 @@
 
 /* clang-format off */
 #define RESULTS_FORMAT_OPTION \
-    { "format", "FORMAT", NULL, TAKES_WORD, .words = WORD_LIST("text", "json", "junit", "tap"), \
-      .preset = "text", .needs = NEEDS(FILES) }
+    { "format", "FORMAT", NULL, TAKES_CHOICE, .choices = WORD_LIST("text", "json", "junit", "tap"), \
+      .default_value = "text", .needs = NEEDS(FILES) }
 #define SHARD_OPTION \
     { "shard", "I/N", "play the I-th of N parts; `explain` adds their JSON up", \
-      .type = TAKES_PART }
+      .type = TAKES_SHARD }
 #define REPEAT_OPTION \
     { "repeat", "N", "play each run N times", TAKES_NUMBER, .min = 1, .max = 1000 }
 #define KEEP_RUNS_OPTION \

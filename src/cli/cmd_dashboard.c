@@ -23,21 +23,21 @@ static const struct option_row dashboard_options[] = {
     { "headless", "", .help = "play without a screen, with the options of `run`" },
     SCENARIO_OPTION,
     { "at", "DUR", "begin at this cluster time, such as 1.5s", .type = TAKES_DURATION },
-    { "view", "PAGE", NULL, TAKES_WORD, .word = reference_view_name },
+    { "view", "PAGE", NULL, TAKES_CHOICE, .choice_at = reference_view_name },
     { "beside", "CLUSTER", .help = "show a second cluster: settings, a program or a system" },
     { "readonly", "", .help = "disable the keys that act on the cluster" },
     { "trace", "FILE", "write all events to this file", .needs = NEEDS(NEW_RUN) },
     { "keep", "DIR", "keep the logs of a real system's nodes in DIR/NAME-logs",
       .needs = NEEDS(NEW_RUN) | NEEDS(REAL_CLUSTER) },
     { "memory", "SIZE", "memory for the history, such as 512M or 4G", TAKES_BYTES,
-      .is_setting = true, .preset = TEXT_OF(HISTORY_DEFAULT_MIB) "M" },
+      .is_setting = true, .default_value = STRINGIFY(HISTORY_DEFAULT_MIB) "M" },
     { 0 },
 };
 
 static const struct option_row shared_options[] = {
     SPEED_OPTION,
     { "keys", "FILE", .help = "play the keys in this file (ringleader help scripts)" },
-    { "no-terminal", "", "play --keys without a terminal", .only_with = WORD_LIST("keys") },
+    { "no-terminal", "", "play --keys without a terminal", .requires_one_of = WORD_LIST("keys") },
     { "record", "FILE", .help = "record the screen as an asciicast" },
     FORCE_OPTION,
     { "progress", "FILE",
@@ -46,7 +46,7 @@ static const struct option_row shared_options[] = {
     { 0 },
 };
 
-#define SIZE_TEXT(columns, rows) TEXT_OF(columns) "x" TEXT_OF(rows)
+#define SIZE_TEXT(columns, rows) STRINGIFY(columns) "x" STRINGIFY(rows)
 
 static const struct option_row screen_options[] = {
     { "size", "WxH",
@@ -55,8 +55,8 @@ static const struct option_row screen_options[] = {
       .type = TAKES_SIZE },
     { "no-color", "", .help = "use no colours (as with NO_COLOR)" },
     { "ascii", "", .help = "draw with ASCII only" },
-    { "theme", "NAME", NULL, TAKES_WORD, .words = theme_names, .preset = "neutral",
-      .not_with = "no-color" },
+    { "theme", "NAME", NULL, TAKES_CHOICE, .choices = theme_names, .default_value = "neutral",
+      .conflicts_with = "no-color" },
     { 0 },
 };
 
@@ -79,33 +79,33 @@ static bool needs_screen(const struct options *options) {
 
 /* Sets asked->recorded.  A pipe can be read only once, so it is taken for a trace.  Returns false
  * without memory. */
-static bool recognise_trace(struct tui_options *asked) {
-    const char *path = asked->sources[0];
-    struct stat about;
-    enum content content;
-    if (!trace_or_logs_sniff(path, &content))
+static bool detect_trace(struct tui_options *request) {
+    const char *path = request->sources[0];
+    struct stat file_info;
+    enum file_type content;
+    if (!file_type_detect(path, &content))
         return false;
 
-    asked->recorded = content == CONTENT_TRACE || text_equal(path, "-") ||
-                      (stat(path, &about) == 0 && S_ISFIFO(about.st_mode));
+    request->is_replay = content == FILE_TYPE_TRACE || text_equal(path, "-") ||
+                         (stat(path, &file_info) == 0 && S_ISFIFO(file_info.st_mode));
     return true;
 }
 
 /* If there is no terminal, and nothing on the line needs a screen, it plays a demo as text. */
 static int dashboard_main(const struct options *options) {
-    struct tui_options asked = options_tui(options);
-    if (asked.source_count > 0 && !recognise_trace(&asked))
+    struct tui_options request = options_tui(options);
+    if (request.source_count > 0 && !detect_trace(&request))
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
-    const unsigned unmet = asked.recorded
+    const unsigned unmet = request.is_replay
                                ? NEEDS(NEW_RUN)
-                               : options_unmet_needs(options, subject_meant(&options->settings));
-    if (options_check_needs(options, unmet) != EXIT_HOLDS)
+                               : options_unmet_needs(options, subject_select(&options->settings));
+    if (options_check_needs(options, unmet) != EXIT_PASS)
         return EXIT_USAGE;
 
     const bool has_terminal = isatty(STDIN_FILENO) != 0 || isatty(STDOUT_FILENO) != 0;
-    return has_terminal || asked.begins_course || needs_screen(options) ? tui_main(&asked)
-                                                                        : run_demo(options);
+    return has_terminal || request.begins_course || needs_screen(options) ? tui_main(&request)
+                                                                          : run_demo(options);
 }
 
 const struct subcommand cmd_dashboard = {

@@ -21,7 +21,7 @@ enum { TOPIC_BYTES = 200, KEY_COLUMNS = 13 };
 
 /* Gives the name and summary of the nth topic, from 0: the pages of the manual, then the
  * commands.  Returns false after the last. */
-static bool topic(int nth, const char **word, const char **help) {
+static bool get_topic(int nth, const char **word, const char **help) {
     if (nth < manual_page_count) {
         *word = manual_pages[nth].name;
         *help = manual_pages[nth].title;
@@ -39,7 +39,7 @@ static bool topic(int nth, const char **word, const char **help) {
 }
 
 /* Prints what a property says, if `word` is its name or its title.  Returns whether it is. */
-static bool put_property(struct manual *out, const char *word) {
+static bool print_property(struct manual *out, const char *word) {
     for (enum property i = 0; i < properties_in_use(); i++) {
         const struct property_info *info = property_info(i);
         if (strcasecmp(word, info->name) != 0 && strcasecmp(word, info->title) != 0)
@@ -47,7 +47,7 @@ static bool put_property(struct manual *out, const char *word) {
 
         manual_lines(out, text_temp("`%s` is the property that %s.\n\nA violation is reported as "
                                     "\"%s\". `ringleader list properties` shows all properties.\n",
-                                    info->name, info->help, info->breach));
+                                    info->name, info->help, info->violation_label));
         return true;
     }
 
@@ -64,17 +64,17 @@ static bool search_pages(struct manual *out, const char *word,
 }
 
 /* Prints the first of a word's meanings.  Returns false if nothing even mentions it. */
-static bool put_topic(struct manual *out, const char *word) {
+static bool print_topic(struct manual *out, const char *word) {
     if (manual_page_find(word) != NULL) {
         print_lines(out->out, manual_page_find(word)->bytes);
     } else if (subcommand_find(word) != NULL) {
         help_command(out, subcommand_find(word));
     } else if (text_equal(word, "keys")) {
-        out->width = KEY_COLUMNS;
+        out->name_width = KEY_COLUMNS;
         reference_keys(out);
     } else {
         return sections_print_named(out->out, manual_page_find("glossary"), word) ||
-               put_property(out, word) || search_pages(out, word, sections_print_named) ||
+               print_property(out, word) || search_pages(out, word, sections_print_named) ||
                search_pages(out, word, sections_print_mentions);
     }
 
@@ -91,10 +91,10 @@ static int help_main(const struct options *options) {
     }
 
     const struct catalog *catalog = catalog_in_use();
-    const char *of_catalog = NULL;
+    const char *catalog_text = NULL;
     struct err_info info;
     const enum err err =
-        catalog->help != NULL ? catalog->help(word.data, &of_catalog, &info) : ERR_NONE;
+        catalog->help != NULL ? catalog->help(word.data, &catalog_text, &info) : ERR_NONE;
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 
@@ -103,16 +103,16 @@ static int help_main(const struct options *options) {
     pager_open(&pager);
     if (word.length == 0)
         help_contents(&pager.manual);
-    else if (of_catalog != NULL)
-        print_lines(pager.manual.out, of_catalog);
+    else if (catalog_text != NULL)
+        print_lines(pager.manual.out, catalog_text);
     else
-        found = put_topic(&pager.manual, word.data);
+        found = print_topic(&pager.manual, word.data);
 
     const int code = pager_close(&pager);
     if (found)
         return code;
 
-    return setup_refuse(
+    return setup_usage_error(
         "help: there is nothing about `%.60s`%s (`ringleader help` lists the pages)", word.data,
         subcommand_suggest(&cmd_help, word.data).data);
 }
@@ -121,6 +121,6 @@ const struct subcommand cmd_help = {
     .name = "help",
     .operands = "[TOPIC...]",
     .summary = "show the manual, or what a word means",
-    .operand_word = topic,
+    .operand_choice = get_topic,
     .main = help_main,
 };

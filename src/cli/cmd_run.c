@@ -31,7 +31,7 @@ static const struct option_row run_options[] = {
     SCENARIO_OPTION,
     { "time", "DUR", "keep running until at least this cluster time", TAKES_DURATION, .min = 1 },
     { "seeds", "A..B", "play each scenario with every seed from A to B", TAKES_RANGE,
-      .max = UINT64_MAX - 1, .not_with = "seed" },
+      .max = UINT64_MAX - 1, .conflicts_with = "seed" },
     { "with", "SETTINGS", "a configuration to compare, such as lease=2s or as-is",
       .type = TAKES_TEXTS },
     REPEAT_OPTION,
@@ -39,7 +39,7 @@ static const struct option_row run_options[] = {
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
     SPEED_OPTION,
-    JUDGE_OPTION,
+    REQUIRE_OPTION,
     RESULTS_FORMAT_OPTION,
     REPORT_OPTION,
     { "trace", "FILE", .help = "write all events; - is stdout, % becomes the run's name" },
@@ -88,63 +88,66 @@ static void make_name_unique(const struct scenario_row rows[], struct scenario_r
 /* The functions from here on print errors and warnings, and return the exit code so far. */
 static int make_spec(const struct options *options, const struct settings *settings,
                      struct scenario_row *row) {
-    struct diagnostics wrong;
+    struct diagnostics diagnostics;
     row->spec = options_run_spec(options);
     row->spec.scenario = row->scenario;
     row->spec.source = text_equal(row->operand, "-") ? "stdin" : row->operand;
-    row->spec.for_us = options_us(options, "time", 0);
+    row->spec.min_duration_us = options_us(options, "time", 0);
     row->spec.observes_last_fault = true;
 
-    (void)setup_header(settings, row->scenario, row->operand, &row->spec.header, &wrong);
+    (void)setup_header(settings, row->scenario, row->operand, &row->spec.header, &diagnostics);
     if (options_has(options, "seeds"))
         row->spec.header.seed = options_value(options, "seeds").range.first;
 
-    if (wrong.exit == EXIT_HOLDS && row->scenario->count == 0 && row->spec.for_us == 0)
-        return setup_refuse("%.300s: the scenario has only settings; add a line such as "
-                            "`expect leader`, or give --time",
-                            row->spec.source);
+    if (diagnostics.exit == EXIT_PASS && row->scenario->count == 0 &&
+        row->spec.min_duration_us == 0)
+        return setup_usage_error("%.300s: the scenario has only settings; add a line such as "
+                                 "`expect leader`, or give --time",
+                                 row->spec.source);
 
-    return diagnostics_print(&wrong);
+    return diagnostics_print(&diagnostics);
 }
 
 /* A configuration overrides the options, as those override the scenario. */
 static int configure_row(const struct options *options, const char *with,
                          struct scenario_row *row) {
-    struct settings own, all = options->settings;
+    struct settings overrides, merged = options->settings;
     struct statement_error error;
-    if (!settings_parse(&own, text_equal(with, "as-is") ? "" : with, &error))
-        return setup_refuse("--with `%.100s`: %s", with, error.message);
-    if (options_has(options, "seeds") && settings_have(&own, SETTING_SEED))
-        return setup_refuse("--with `%.100s`: with --seeds it cannot have a seed of its own", with);
+    if (!settings_parse(&overrides, text_equal(with, "as-is") ? "" : with, &error))
+        return setup_usage_error("--with `%.100s`: %s", with, error.message);
+    if (options_has(options, "seeds") && settings_have(&overrides, SETTING_SEED))
+        return setup_usage_error("--with `%.100s`: with --seeds it cannot have a seed of its own",
+                                 with);
 
-    struct text name = text_in(row->name, ROW_NAME_BYTES);
+    struct text name = text_init(row->name, ROW_NAME_BYTES);
     if (options->operand_count > 1)
         text_addf(&name, "%s, ", row->scenario->header.name);
-    text_add(&name, settings_have(&own, SETTING_NAME) ? own.name : with);
+    text_add(&name, settings_have(&overrides, SETTING_NAME) ? overrides.name : with);
     row->configuration = with;
 
     /* A random seed would differ between the configurations, and between their shards. */
-    settings_override(&all, &own);
-    if (!settings_have(&all, SETTING_SEED) &&
+    settings_override(&merged, &overrides);
+    if (!settings_have(&merged, SETTING_SEED) &&
         !settings_have(&row->scenario->header, SETTING_SEED)) {
-        all.seed = 1;
-        all.given |= SETTING_BIT(SEED);
+        merged.seed = 1;
+        merged.specified |= SETTING_BIT(SEED);
     }
 
-    const int code = make_spec(options, &all, row);
-    return code == EXIT_USAGE ? setup_refuse("--with `%.100s` is refused; nothing was run", with)
-                              : code;
+    const int code = make_spec(options, &merged, row);
+    return code == EXIT_USAGE
+               ? setup_usage_error("--with `%.100s` is refused; nothing was run", with)
+               : code;
 }
 
 /* Makes the rows of one scenario, the first of which owns it. */
 static int load_rows(const struct options *options, const char *operand,
                      struct scenario_row rows[]) {
-    struct diagnostics wrong;
+    struct diagnostics diagnostics;
     const char *lines = options_text(options, "scenario");
     struct scenario *scenario =
-        lines != NULL ? setup_load_written(lines, &wrong) : setup_load(operand, &wrong);
+        lines != NULL ? setup_load_inline(lines, &diagnostics) : setup_load(operand, &diagnostics);
     if (scenario == NULL)
-        return diagnostics_print(&wrong);
+        return diagnostics_print(&diagnostics);
     if (scenario->header.name[0] == '\0')
         text_copy(scenario->header.name, sizeof scenario->header.name, "scenario");
 
@@ -157,18 +160,18 @@ static int load_rows(const struct options *options, const char *operand,
     if (options->repeated_count == 0)
         return make_spec(options, &options->settings, rows);
 
-    int code = EXIT_HOLDS;
+    int code = EXIT_PASS;
     for (int i = 0; i < options->repeated_count; i++)
         code = exit_code_worse(code, configure_row(options, options->repeated[i], &rows[i]));
     return code;
 }
 
-static int name_traces(const char *pattern, struct scenario_row rows[], int count) {
+static int set_trace_paths(const char *pattern, struct scenario_row rows[], int count) {
     struct err_info info;
     enum err err = ERR_NONE;
 
     for (struct scenario_row *row = rows; err == ERR_NONE && row < rows + count; row++) {
-        struct text path = text_in(row->trace, sizeof row->trace);
+        struct text path = text_init(row->trace, sizeof row->trace);
         output_trace_name(pattern, row->name, &path);
         err = output_check(row->spec.overwrite, row->trace, OUTPUT_TRACE, &info);
     }
@@ -179,18 +182,18 @@ static int name_traces(const char *pattern, struct scenario_row rows[], int coun
 /* ---- playing ---- */
 
 /* Beside a format for machines only failures are narrated, on stderr. */
-static enum narration narration_of(const struct options *options, enum results_format format) {
+static enum print_level print_level_of(const struct options *options, enum results_format format) {
     if (is_series(options))
-        return NARRATE_SILENT;
+        return PRINT_SILENT;
     if (format != RESULTS_TEXT)
-        return options_has(options, "shard") ? NARRATE_SILENT : NARRATE_QUIET;
+        return options_has(options, "shard") ? PRINT_SILENT : PRINT_QUIET;
     if (options_has(options, "quiet"))
-        return NARRATE_SILENT;
+        return PRINT_SILENT;
 
-    return options_number(options, "verbose", 0) > 1 ? NARRATE_VERBOSE : NARRATE_NORMAL;
+    return options_number(options, "verbose", 0) > 1 ? PRINT_VERBOSE : PRINT_NORMAL;
 }
 
-static int play_rows(const struct options *options, struct scenario_row rows[], int count) {
+static int execute_rows(const struct options *options, struct scenario_row rows[], int count) {
     struct scenario_request request = {
         .rows = rows,
         .row_count = count,
@@ -200,15 +203,15 @@ static int play_rows(const struct options *options, struct scenario_row rows[], 
         .limits = options_limits(options),
         .output = options_reporter(options),
     };
-    request.narration = narration_of(options, request.output.format);
+    request.print_level = print_level_of(options, request.output.format);
 
     const char *trace = request.output.trace;
-    const int refusal = trace != NULL ? name_traces(trace, rows, count) : EXIT_HOLDS;
-    return refusal != EXIT_HOLDS ? refusal : scenario_campaign_play(&request);
+    const int code = trace != NULL ? set_trace_paths(trace, rows, count) : EXIT_PASS;
+    return code != EXIT_PASS ? code : scenario_campaign_execute(&request);
 }
 
 /* Lets the subjects check what they can, and says what a dry run has left unchecked. */
-static int end_dry_run(const struct scenario_row rows[], int count) {
+static int finish_dry_run(const struct scenario_row rows[], int count) {
     const char *unchecked = NULL;
     for (int i = 0; i < count; i++) {
         const struct trace_header *header = &rows[i].spec.header;
@@ -217,19 +220,19 @@ static int end_dry_run(const struct scenario_row rows[], int count) {
         if (session->dry_run == NULL)
             continue;
 
-        struct text remark = text_local(8 * PROGRAM_BYTES);
+        struct text note = text_local(8 * PROGRAM_BYTES);
         struct err_info info;
-        const enum err err = session->dry_run(header, &remark, &unchecked, &info);
+        const enum err err = session->dry_run(header, &note, &unchecked, &info);
         if (err != ERR_NONE)
             return exit_code_report(err, &info);
         if (i == 0)
-            print_lines(stderr, remark.data);
+            print_lines(stderr, note.data);
     }
 
     print(stderr, "%d scenario%s can be played; nothing was run%s\n", count,
           plural((uint64_t)count),
           unchecked != NULL ? text_temp(", so %s are not checked", unchecked) : "");
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 /* ---- the command ---- */
@@ -241,27 +244,30 @@ static int check_options(const struct options *options) {
         from_stdin += text_equal(options->operands[i], "-");
 
     if (from_stdin > 1)
-        return setup_refuse("run: - is stdin, and that can be read only once");
+        return setup_usage_error("run: - is stdin, and that can be read only once");
     if (trace != NULL && options->operand_count > 1 && strchr(trace, '%') == NULL)
-        return setup_refuse("--trace: with several scenarios FILE must contain %%, which becomes "
-                            "the scenario's name");
+        return setup_usage_error(
+            "--trace: with several scenarios FILE must contain %%, which becomes "
+            "the scenario's name");
     if (trace != NULL && options->repeated_count > 1 && strchr(trace, '%') == NULL)
-        return setup_refuse("--trace: with several configurations FILE must contain %%, which "
-                            "becomes the name of each");
+        return setup_usage_error("--trace: with several configurations FILE must contain %%, which "
+                                 "becomes the name of each");
     if (is_series(options) && options_is(options, "trace", "-"))
-        return setup_refuse("--trace: with --seeds or --repeat it needs a file, which gets the "
-                            "first run that fails");
+        return setup_usage_error(
+            "--trace: with --seeds or --repeat it needs a file, which gets the "
+            "first run that fails");
     if (count_seeds(options) > SERIES_SEEDS_MAX)
-        return setup_refuse("run: --seeds: `%.60s`; at most %d seeds",
-                            options_text(options, "seeds"), SERIES_SEEDS_MAX);
+        return setup_usage_error("run: --seeds: `%.60s`; at most %d seeds",
+                                 options_text(options, "seeds"), SERIES_SEEDS_MAX);
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 static unsigned unmet_needs(const struct options *options, const struct scenario_row rows[],
                             int count) {
-    const bool obeys_jobs = options_number(options, "jobs", 1) == 1 ||
-                            scenario_campaign_mode(rows, count, is_series(options)) != PLAY_IN_TURN;
+    const bool obeys_jobs =
+        options_number(options, "jobs", 1) == 1 ||
+        scenario_campaign_mode(rows, count, is_series(options)) != CAMPAIGN_SEQUENTIAL;
     unsigned unmet = UNMET_UNLESS(PARALLEL, obeys_jobs);
 
     for (int i = 0; i < count; i++) {
@@ -276,31 +282,31 @@ static unsigned unmet_needs(const struct options *options, const struct scenario
 /* No scenario is played if anything is wrong with any. */
 static int run_main(const struct options *options) {
     int code = check_options(options);
-    if (code != EXIT_HOLDS)
+    if (code != EXIT_PASS)
         return code;
 
     const bool is_inline = options_has(options, "scenario");
-    const int each = rows_per_scenario(options);
-    const int count = is_inline ? each : options->operand_count * each;
+    const int rows_each = rows_per_scenario(options);
+    const int count = is_inline ? rows_each : options->operand_count * rows_each;
     REQUIRE(count > 0);
     struct scenario_row *rows = calloc((size_t)count, sizeof *rows);
     if (rows == NULL)
         return exit_code_report(ERR_NO_MEMORY, NULL);
 
-    for (int i = 0; i < count; i += each) {
-        const char *source = is_inline ? WRITTEN_SOURCE : options->operands[i / each];
+    for (int i = 0; i < count; i += rows_each) {
+        const char *source = is_inline ? INLINE_SCENARIO_SOURCE : options->operands[i / rows_each];
         code = exit_code_worse(code, load_rows(options, source, &rows[i]));
     }
     for (int i = 0; i < count; i++)
         make_name_unique(rows, &rows[i]);
 
-    if (code == EXIT_HOLDS)
+    if (code == EXIT_PASS)
         code = options_check_needs(options, unmet_needs(options, rows, count));
-    if (code == EXIT_HOLDS)
-        code = options_has(options, "dry-run") ? end_dry_run(rows, count)
-                                               : play_rows(options, rows, count);
+    if (code == EXIT_PASS)
+        code = options_has(options, "dry-run") ? finish_dry_run(rows, count)
+                                               : execute_rows(options, rows, count);
 
-    for (int i = 0; i < count; i += each)
+    for (int i = 0; i < count; i += rows_each)
         free(rows[i].scenario);
     free(rows);
     return code;
@@ -309,7 +315,7 @@ static int run_main(const struct options *options) {
 const struct subcommand cmd_run = {
     .name = "run",
     .operands = "SCENARIO...",
-    .needs = "a scenario: a file, or one of `ringleader list scenarios`",
+    .operands_help = "a scenario: a file, or one of `ringleader list scenarios`",
     .example = "leader-dies",
     .summary = "play scenarios headless and check them; - is stdin",
     .options = { run_options },

@@ -34,7 +34,7 @@ static const char *scenario_name(const struct trace_header *header) {
 }
 
 /* Prints how a run of programs is set up. */
-static void narrate_programs_header(FILE *out, const struct trace_header *header) {
+static void print_programs_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     print(out, "%s: %d nodes, ", scenario_name(header), elect->nodes);
     if (header->programs.command[0] != '\0')
@@ -53,7 +53,7 @@ static void narrate_programs_header(FILE *out, const struct trace_header *header
 
 /* Prints how a run of the built-in election is set up: its nodes, quorum, seed and timers, and
  * the rules that are broken on purpose. */
-static void narrate_election_header(FILE *out, const struct trace_header *header) {
+static void print_election_header(FILE *out, const struct trace_header *header) {
     const struct elect_config *elect = &header->elect;
     const struct timers *timers = &elect->timers;
     const char *meaning = elect->policy == QUORUM_ACTIVE ? " (a majority of the live nodes)" : "";
@@ -67,48 +67,48 @@ static void narrate_election_header(FILE *out, const struct trace_header *header
           short_time(timers->hop_us).data, short_time(timers->hop_timeout_us).data);
 
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(elect->broken, rule))
+        if (rule_is_broken(elect->broken, rule))
             print(out, "broken on purpose: %s (%s)\n", rule_table[rule].name,
                   rule_table[rule].change);
     }
 }
 
-static void narrate_header(FILE *out, const struct trace_header *header) {
-    const struct subject_tell *tell = subject_tell_of(header->subject);
-    struct text headline = text_local(2 * PROGRAM_BYTES), remark = text_local(2 * PROGRAM_BYTES);
-    if (tell->narrate_setup != NULL)
-        tell->narrate_setup(header, &headline, &remark);
+static void print_header(FILE *out, const struct trace_header *header) {
+    const struct subject_describe *describe = subject_describe_of(header->subject);
+    struct text headline = text_local(2 * PROGRAM_BYTES), note = text_local(2 * PROGRAM_BYTES);
+    if (describe->narrate_setup != NULL)
+        describe->narrate_setup(header, &headline, &note);
 
     if (headline.length > 0)
         print(out, "%s: %s\n", scenario_name(header), headline.data);
     else if (header->subject->has_known_rules)
-        narrate_election_header(out, header);
+        print_election_header(out, header);
     else
-        narrate_programs_header(out, header);
+        print_programs_header(out, header);
 
-    if (remark.length > 0)
-        print(out, "%s\n", remark.data);
+    if (note.length > 0)
+        print(out, "%s\n", note.data);
 }
 
 static void print_line(struct narration_sink *sink, int64_t t_us, const char *line) {
-    const struct narrator *self = (const struct narrator *)sink;
-    print(self->out, "%10s  %s\n", words_moment(t_us).data, line);
+    const struct event_printer *self = (const struct event_printer *)sink;
+    print(self->out, "%10s  %s\n", compact_timestamp(t_us).data, line);
 }
 
-void narrator_begin(struct narrator *self, FILE *out, enum narration level,
-                    const struct trace_header *header) {
-    *self = (struct narrator){
-        .sink = { .put_line = print_line, .is_verbose = level == NARRATE_VERBOSE },
+void event_printer_begin(struct event_printer *self, FILE *out, enum print_level level,
+                         const struct trace_header *header) {
+    *self = (struct event_printer){
+        .sink = { .put_line = print_line, .is_verbose = level == PRINT_VERBOSE },
         .out = out,
         .level = level,
         .header = header,
     };
-    memset(self->named, NODE_NONE, sizeof self->named);
+    memset(self->reported_leader, NODE_NONE, sizeof self->reported_leader);
     state_init(&self->state, header);
-    if (level <= NARRATE_QUIET)
+    if (level <= PRINT_QUIET)
         return;
 
-    narrate_header(out, header);
+    print_header(out, header);
     fflush(out);
 }
 
@@ -133,42 +133,42 @@ static bool is_routine(const struct event *event, const struct timers *timers) {
         return true;
 
     /* Leases pass, since event_quote() tells a new one from a renewal. */
-    return kind != EVENT_LEASE && history_kind(event) != HISTORY_TURNS;
+    return kind != EVENT_LEASE && history_kind(event) != HISTORY_CHANGES;
 }
 
 /* Writes a command.  One that revives or resumes nodes names only those that it affects, if there
  * are any: `revive all` does nothing to a node that runs. */
-static void describe_command(const struct narrator *self, struct command command,
+static void describe_command(const struct event_printer *self, struct command command,
                              struct text *out) {
     struct node_set affected = SET_EMPTY;
     if (command.kind == COMMAND_REVIVE)
-        affected = set_and(command.who, state_revivable(&self->state));
+        affected = set_intersect(command.nodes, state_revivable(&self->state));
     if (command.kind == COMMAND_RESUME)
-        affected = set_and(command.who, state_resumable(&self->state));
+        affected = set_intersect(command.nodes, state_resumable(&self->state));
     if (!set_is_empty(affected))
-        command.who = affected;
+        command.nodes = affected;
 
     text_add(out, "--- ");
     command_describe(&command, out);
 }
 
 /* Would the event's node only repeat itself, or say what goes without saying? */
-static bool is_old_news(const struct narrator *self, const struct event *event) {
+static bool is_redundant(const struct event_printer *self, const struct event *event) {
     if (event->node >= NODES_MAX)
         return false;
 
     const bool is_candidate = self->is_candidate[event->node];
     if (event->kind == EVENT_PRE_VOTE)
-        return is_candidate && self->level != NARRATE_VERBOSE;
+        return is_candidate && self->level != PRINT_VERBOSE;
     if (event->kind != EVENT_ROLE)
-        return event->kind == EVENT_FOLLOW; /* see tell_choice() */
+        return event->kind == EVENT_FOLLOW; /* see print_vote() */
     if (text_equal(event->role_name, "follower"))
-        return !is_candidate && !self->state.node[event->node].led;
+        return !is_candidate && !self->state.node[event->node].has_led;
     return self->header->subject->is_polled && text_equal(event->role_name, ROLE_NAME_STARTING);
 }
 
 /* A candidacy in the built-in election begins with its pre-vote. */
-static void note_candidacy(struct narrator *self, const struct event *event) {
+static void track_candidates(struct event_printer *self, const struct event *event) {
     const enum event_kind kind = event->kind;
     if (event->node >= NODES_MAX)
         return;
@@ -182,50 +182,51 @@ static void note_candidacy(struct narrator *self, const struct event *event) {
         self->is_candidate[event->node] = false;
 }
 
-static void print_quote(const struct narrator *self, int64_t t_us, uint8_t node,
+static void print_quote(const struct event_printer *self, int64_t t_us, uint8_t node,
                         const char *quote) {
-    print(self->out, "%10s  Node %s: \"%s\"\n", words_moment(t_us).data, node_name(node), quote);
+    print(self->out, "%10s  Node %s: \"%s\"\n", compact_timestamp(t_us).data, node_name(node),
+          quote);
 }
 
-static void print_event(struct narrator *self, const struct event *event) {
-    struct text words = text_local(1000);
-    if (event_quote(event, &self->state, &words)) {
-        if (words.length > 0)
-            print_quote(self, event->t_us, event->node, words.data);
+static void print_event(struct event_printer *self, const struct event *event) {
+    struct text text = text_local(1000);
+    if (event_quote(event, &self->state, &text)) {
+        if (text.length > 0)
+            print_quote(self, event->t_us, event->node, text.data);
         return;
     }
 
     if (event->kind == EVENT_EXPECT)
-        text_add(&words, event->met ? "ok      " : "FAILED  ");
+        text_add(&text, event->met ? "ok      " : "FAILED  ");
     if (event->kind == EVENT_COMMAND)
-        describe_command(self, event->command, &words);
+        describe_command(self, event->command, &text);
     else
-        event_describe(event, &self->header->elect, &words);
+        event_describe(event, &self->header->elect, &text);
 
-    if (words.length > 0)
-        print_line(&self->sink, event->t_us, words.data);
+    if (text.length > 0)
+        print_line(&self->sink, event->t_us, text.data);
 }
 
 /* Prints the event, which the state does not have yet, if the level of narration asks for it. */
-static void tell_event(struct narrator *self, const struct event *event) {
-    const struct subject_tell *tell = subject_tell_of(self->header->subject);
+static void print_if_selected(struct event_printer *self, const struct event *event) {
+    const struct subject_describe *describe = subject_describe_of(self->header->subject);
     const bool failed =
         event->kind == EVENT_VIOLATION || (event->kind == EVENT_EXPECT && !event->met);
-    if (self->level == NARRATE_QUIET && !failed)
+    if (self->level == PRINT_QUIET && !failed)
         return;
-    if (self->level != NARRATE_QUIET && tell->narrate_event != NULL &&
-        tell->narrate_event(&self->sink, &self->state, event))
+    if (self->level != PRINT_QUIET && describe->narrate_event != NULL &&
+        describe->narrate_event(&self->sink, &self->state, event))
         return;
-    if (self->level != NARRATE_VERBOSE && is_routine(event, &self->header->elect.timers))
+    if (self->level != PRINT_VERBOSE && is_routine(event, &self->header->elect.timers))
         return;
 
-    if (!is_old_news(self, event))
+    if (!is_redundant(self, event))
         print_event(self, event);
-    note_candidacy(self, event);
+    track_candidates(self, event);
 }
 
 /* Lets a node that has just acknowledged another say so, if it cannot call it the leader yet. */
-static void tell_choice(const struct narrator *self, const struct event *follow) {
+static void print_vote(const struct event_printer *self, const struct event *follow) {
     const struct state *state = &self->state;
     if (follow->leader == NODE_NONE || follow->leader == follow->node ||
         state_named_leader(state, follow->node, follow->t_us) != NODE_NONE)
@@ -237,30 +238,30 @@ static void tell_choice(const struct narrator *self, const struct event *follow)
 }
 
 /* Lets each node that is awake name its leader, if that is news. */
-static void tell_leaders(struct narrator *self, int64_t now_us) {
+static void print_leader_changes(struct event_printer *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->state.elect.nodes; node++) {
         const uint8_t leader = state_named_leader(&self->state, node, now_us);
-        if (leader == self->named[node] || self->state.node[node].paused)
+        if (leader == self->reported_leader[node] || self->state.node[node].paused)
             continue;
 
-        self->named[node] = leader;
+        self->reported_leader[node] = leader;
         if (leader != NODE_NONE)
             print_quote(self, now_us, node, text_temp("Node %s is the leader.", node_name(leader)));
     }
 }
 
-void narrator_event(struct narrator *self, const struct event *event) {
-    if (self->level == NARRATE_SILENT)
+void event_printer_event(struct event_printer *self, const struct event *event) {
+    if (self->level == PRINT_SILENT)
         return;
 
-    tell_event(self, event);
-    if (self->level != NARRATE_QUIET) {
-        state_event(&self->state, event);
+    print_if_selected(self, event);
+    if (self->level != PRINT_QUIET) {
+        state_apply_event(&self->state, event);
         if (event->kind == EVENT_FOLLOW)
-            tell_choice(self, event);
-        tell_leaders(self, event->t_us);
+            print_vote(self, event);
+        print_leader_changes(self, event->t_us);
     }
 
     fflush(self->out);
-    output_note(self->out);
+    output_record_error(self->out);
 }

@@ -12,20 +12,20 @@
 #include "core/trace/state.h"
 
 /* Nothing, only failures, what matters, every event. */
-enum narration { NARRATE_SILENT, NARRATE_QUIET, NARRATE_NORMAL, NARRATE_VERBOSE };
+enum print_level { PRINT_SILENT, PRINT_QUIET, PRINT_NORMAL, PRINT_VERBOSE };
 
-struct narrator {
+struct event_printer {
     struct narration_sink sink; /* first, so that its function finds the rest */
     FILE *out;                  /* borrowed */
-    enum narration level;
-    const struct trace_header *header; /* borrowed */
-    struct state state;                /* after the events so far */
-    bool is_candidate[NODES_MAX];      /* has said so since it last knew a leader */
-    uint8_t named[NODES_MAX];          /* the leader that it has named, or NODE_NONE */
+    enum print_level level;
+    const struct trace_header *header;  /* borrowed */
+    struct state state;                 /* after the events so far */
+    bool is_candidate[NODES_MAX];       /* has said so since it last knew a leader */
+    uint8_t reported_leader[NODES_MAX]; /* the leader that it has named, or NODE_NONE */
 };
 
 /* Prints how the run is set up: engine, nodes, policy, seed, timers. */
-void narrator_begin(struct narrator *self, FILE *out, enum narration level,
-                    const struct trace_header *header);
+void event_printer_begin(struct event_printer *self, FILE *out, enum print_level level,
+                         const struct trace_header *header);
 /* Prints the event if the level asks for it, and flushes. */
-void narrator_event(struct narrator *self, const struct event *event);
+void event_printer_event(struct event_printer *self, const struct event *event);

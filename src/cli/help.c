@@ -33,7 +33,7 @@ enum { COMMAND_COLUMNS = 13, OPTION_COLUMNS = 21, DESCRIPTION_COLUMNS = 57 };
 
 void help_statements(struct manual *out) {
     manual_lines(out, help_text("statements"));
-    manual_head(out, "Statements");
+    manual_heading(out, "Statements");
     manual_row(out, "name WORD", setting_row(SETTING_NAME)->help);
     manual_row(out, "program NAME", setting_row(SETTING_PROGRAM)->help);
 
@@ -57,10 +57,10 @@ void help_properties(struct manual *out) {
 
 void help_rules(struct manual *out) {
     for (enum rule i = 0; i < RULE_COUNT; i++) {
-        struct text words = text_local(200);
-        text_addf(&words, "%s; this ", rule_table[i].change);
-        text_add(&words, rule_table[i].symptom);
-        manual_row(out, rule_table[i].name, words.data);
+        struct text description = text_local(200);
+        text_addf(&description, "%s; this ", rule_table[i].change);
+        text_add(&description, rule_table[i].symptom);
+        manual_row(out, rule_table[i].name, description.data);
     }
 }
 
@@ -74,8 +74,8 @@ static void add_syntax(const struct option_row *row, struct text *out) {
 }
 
 /* `command` is as for option_help_add(). */
-static void put_option(struct manual *out, const struct subcommand *command,
-                       const struct option_row *row) {
+static void print_option(struct manual *out, const struct subcommand *command,
+                         const struct option_row *row) {
     struct text name = text_local(60), help = text_local(OPTION_HELP_BYTES);
     add_syntax(row, &name);
     option_help_add(command, row, &help);
@@ -87,30 +87,30 @@ static void put_option(struct manual *out, const struct subcommand *command,
 }
 
 static const char *heading_of(enum setting setting) {
-    if ((SETTINGS_OF_ELECTION >> setting & 1) != 0)
+    if ((SETTINGS_BUILT_IN_ONLY >> setting & 1) != 0)
         return "For the built-in election";
-    if ((SETTINGS_OF_PROGRAMS >> setting & 1) != 0)
+    if ((SETTINGS_PROGRAMS_ONLY >> setting & 1) != 0)
         return "For your own program (ringleader help nodes)";
     return setting_row(setting)->heading != NULL ? setting_row(setting)->heading : "In general";
 }
 
-static void put_settings_of_runs(struct manual *out) {
-    uint64_t left = ALL_SETTINGS;
+static void print_run_settings(struct manual *out) {
+    uint64_t remaining = ALL_SETTINGS;
     for (enum setting first = 0; first < settings_count(); first++) {
-        if ((left >> first & 1) == 0)
+        if ((remaining >> first & 1) == 0)
             continue;
 
-        manual_head(out, heading_of(first));
+        manual_heading(out, heading_of(first));
         for (enum setting i = first; i < settings_count(); i++) {
-            if ((left >> i & 1) != 0 && text_equal(heading_of(i), heading_of(first))) {
-                put_option(out, NULL, option_of_setting(i));
-                left &= ~(UINT64_C(1) << i);
+            if ((remaining >> i & 1) != 0 && text_equal(heading_of(i), heading_of(first))) {
+                print_option(out, NULL, option_of_setting(i));
+                remaining &= ~(UINT64_C(1) << i);
             }
         }
     }
 }
 
-static void put_own_settings(struct manual *out, const struct subcommand *command) {
+static void print_command_settings(struct manual *out, const struct subcommand *command) {
     const struct option_row *rows[OPTIONS_MAX];
     int listed = 0;
     for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
@@ -118,24 +118,24 @@ static void put_own_settings(struct manual *out, const struct subcommand *comman
             continue;
 
         if (listed++ == 0)
-            manual_head(out, command == &cmd_dashboard ? "For the dashboard"
-                                                       : text_temp("For `%s`", command->name));
-        put_option(out, command, rows[i]);
+            manual_heading(out, command == &cmd_dashboard ? "For the dashboard"
+                                                          : text_temp("For `%s`", command->name));
+        print_option(out, command, rows[i]);
     }
 }
 
 void help_settings(struct manual *out) {
     manual_lines(out, "One --set can give several: --set lease=2s,unsafe. DUR is " DURATION_SYNTAX
                       ".\n");
-    put_settings_of_runs(out);
+    print_run_settings(out);
     for (int i = 0; command_set.list[i] != NULL; i++)
-        put_own_settings(out, command_set.list[i]);
+        print_command_settings(out, command_set.list[i]);
 
-    manual_head(out, "POLICY, whose votes a leader needs");
+    manual_heading(out, "POLICY, whose votes a leader needs");
     for (enum quorum_policy i = 0; i < QUORUM_COUNT; i++)
         manual_row(out, quorum_table[i].name, quorum_table[i].help);
 
-    manual_head(out, "Inequalities of the timers, in which R is a round of the ring");
+    manual_heading(out, "Inequalities of the timers, in which R is a round of the ring");
 #define X(symbol, formula, why) manual_row(out, formula, why);
     TIMER_INEQUALITIES(X)
 #undef X
@@ -145,7 +145,7 @@ void help_settings(struct manual *out) {
 
 /* So that --help fits a screen, it only names these options. */
 static const struct brief_group {
-    const char *lead;
+    const char *label;
     const char *names; /* with a blank on both sides of each */
 } brief_groups[] = {
     { "As in `run`: ", "" }, /* the dashboard's settings */
@@ -170,8 +170,8 @@ static const struct brief_group *group_of(const struct subcommand *command,
 }
 
 /* Writes the options of a group; with NULL, those that have lines of their own. */
-static void put_group(struct manual *out, const struct subcommand *command,
-                      const struct brief_group *group) {
+static void print_group(struct manual *out, const struct subcommand *command,
+                        const struct brief_group *group) {
     const struct option_row *rows[OPTIONS_MAX];
     struct text names = text_local(OPTION_HELP_BYTES);
     for (int i = 0, count = subcommand_options(command, rows); i < count; i++) {
@@ -180,7 +180,7 @@ static void put_group(struct manual *out, const struct subcommand *command,
             continue;
 
         if (group == NULL) {
-            put_option(out, command, row);
+            print_option(out, command, row);
             continue;
         }
 
@@ -192,26 +192,26 @@ static void put_group(struct manual *out, const struct subcommand *command,
     }
 
     if (group != NULL && names.length > 0)
-        manual_wrap(out, "  ", text_temp("%s%s", group->lead, names.data));
+        manual_wrap(out, "  ", text_temp("%s%s", group->label, names.data));
 }
 
-static void put_introduction(struct manual *out, const struct subcommand *command) {
+static void print_introduction(struct manual *out, const struct subcommand *command) {
     const char *text = help_text(command == &cmd_dashboard ? "dashboard" : command->name);
     manual_lines(out, text != NULL ? text : text_temp("%s\n", command->summary));
 }
 
-static void put_commands(struct manual *out) {
-    out->width = COMMAND_COLUMNS;
-    manual_head(out, "Commands (for options: ringleader COMMAND --help)");
+static void print_commands(struct manual *out) {
+    out->name_width = COMMAND_COLUMNS;
+    manual_heading(out, "Commands (for options: ringleader COMMAND --help)");
     for (int i = 1; command_set.list[i] != NULL; i++)
         manual_row(out, command_set.list[i]->name, command_set.list[i]->summary);
 }
 
 void help_contents(struct manual *out) {
     manual_lines(out, help_text("contents"));
-    put_commands(out);
+    print_commands(out);
 
-    manual_head(out, "The manual (ringleader help PAGE)");
+    manual_heading(out, "The manual (ringleader help PAGE)");
     for (int i = 0; i < manual_page_count; i++)
         manual_row(out, manual_pages[i].name, manual_pages[i].title);
 }
@@ -220,18 +220,18 @@ void help_command(struct manual *out, const struct subcommand *command) {
     const char *program =
         command == &cmd_dashboard ? " [-- PROGRAM...]" : " [SYSTEM | -- PROGRAM...]";
     manual_wrap(out, "Usage: ",
-                text_temp("%s [OPTIONS]%s%s%s", subcommand_typed(command).data,
+                text_temp("%s [OPTIONS]%s%s%s", subcommand_invocation(command).data,
                           command->operands[0] != '\0' ? " " : "", command->operands,
                           command->takes_program ? program : ""));
-    put_introduction(out, command);
+    print_introduction(out, command);
     if (command == &cmd_dashboard)
-        put_commands(out);
+        print_commands(out);
 
-    out->width = OPTION_COLUMNS;
-    manual_head(out, "Options");
-    put_group(out, command, NULL);
+    out->name_width = OPTION_COLUMNS;
+    manual_heading(out, "Options");
+    print_group(out, command, NULL);
     for (size_t i = 0; i < COUNT_OF(brief_groups); i++)
-        put_group(out, command, &brief_groups[i]);
+        print_group(out, command, &brief_groups[i]);
 
     if (command->has_verdict)
         manual_wrap(out, "Exit codes: ", "0 pass, 1 failure, 2 bad usage, 3 open, 4 system error");
@@ -246,12 +246,12 @@ int help_show(const struct subcommand *command) {
 
 /* ---- the man page ---- */
 
-static void put_reference(struct manual *out, const struct subcommand *command) {
+static void print_reference(struct manual *out, const struct subcommand *command) {
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_options(command, rows) - 2; /* not --help and --version */
     struct text settings = text_local(OPTION_HELP_BYTES);
-    print(out->out, "\n## %s %s\n", subcommand_typed(command).data, command->operands);
-    put_introduction(out, command);
+    print(out->out, "\n## %s %s\n", subcommand_invocation(command).data, command->operands);
+    print_introduction(out, command);
 
     for (int i = 0; i < count; i++) {
         if (rows[i]->is_setting)
@@ -260,7 +260,7 @@ static void put_reference(struct manual *out, const struct subcommand *command) 
         if (rows[i]->type == TAKES_SETTING)
             text_addf(&settings, " `--%s`", rows[i]->name);
         else
-            put_option(out, command, rows[i]);
+            print_option(out, command, rows[i]);
     }
 
     if (settings.length > 0)
@@ -271,12 +271,12 @@ void help_reference(struct manual *out) {
     out->markdown = true;
     out->columns = 0;
     /* The first heading is printed here, so what follows is set off by a blank line. */
-    out->begun = true;
+    out->has_output = true;
 
     fputs("# COMMANDS\n", out->out);
     manual_lines(out, "Each takes --help and --version.\n");
     for (int i = 0; command_set.list[i] != NULL; i++)
-        put_reference(out, command_set.list[i]);
+        print_reference(out, command_set.list[i]);
 
     fputs("\n# SETTINGS\n", out->out);
     help_settings(out);

@@ -11,12 +11,12 @@
 static const struct subcommand *const commands[] = { &cmd_dashboard, &cmd_run, &cmd_course,
                                                      &cmd_help, NULL };
 
-static const struct subject *const subjects[] = { SHORT_SUBJECTS };
+static const struct subject *const subjects[] = { MINIMAL_SUBJECTS };
 
 int main(int argc, char **argv) {
-    subjects_use(subjects);
+    subjects_register(subjects);
     command_set.list = commands;
-    command_set.if_unknown = "for the other commands and for real systems, run `make`";
+    command_set.unknown_hint = "for the other commands and for real systems, run `make`";
     if (!start_process())
         return EXIT_ENVIRONMENT;
 

@@ -29,7 +29,7 @@ static bool next_block(const struct builtin *page, struct page_block *self) {
 
     while (self->end < page_end) {
         size_t length;
-        if (text_starts(text_next_line(&self->end, page_end, &length), "```"))
+        if (text_starts_with(text_next_line(&self->end, page_end, &length), "```"))
             is_fenced = !is_fenced;
         if (length == 0 && !is_fenced)
             break;
@@ -39,15 +39,15 @@ static bool next_block(const struct builtin *page, struct page_block *self) {
 }
 
 /* Returns a character as a search compares it. */
-static int folded(char c) {
+static int fold_char(char c) {
     return c == '-' || c == '_' || c == '\n' ? ' ' : tolower((unsigned char)c);
 }
 
-static bool begins_with(const char *text, const char *wanted) {
+static bool begins_with(const char *text, const char *query) {
     size_t same = 0;
-    while (wanted[same] != '\0' && folded(text[same]) == folded(wanted[same]))
+    while (query[same] != '\0' && fold_char(text[same]) == fold_char(query[same]))
         same++;
-    return wanted[same] == '\0';
+    return query[same] == '\0';
 }
 
 /* Is `longer` the same as `word`, or its plural? */
@@ -59,24 +59,24 @@ static bool is_form_of(const char *longer, const char *word) {
     return text_equal(ending, "") || (strlen(word) > 2 && text_equal(ending, "s"));
 }
 
-static bool has_name(const struct page_block *heading, const char *wanted) {
+static bool has_name(const struct page_block *heading, const char *query) {
     struct text names = text_local(NAMES_BYTES);
     const char *title = heading->begin + strspn(heading->begin, "# ");
     const char *below = title + strcspn(title, "\n");
     text_add_n(&names, title, (size_t)(below - title));
-    if (is_form_of(names.data, wanted))
+    if (is_form_of(names.data, query))
         return true;
 
-    if (text_starts(below, ALSO_BEGIN)) {
-        const char *others = below + strlen(ALSO_BEGIN);
+    if (text_starts_with(below, ALSO_BEGIN)) {
+        const char *aliases = below + strlen(ALSO_BEGIN);
         text_add(&names, ",");
-        text_add_n(&names, others, strcspn(others, "\n") - strlen(ALSO_END));
+        text_add_n(&names, aliases, strcspn(aliases, "\n") - strlen(ALSO_END));
     }
 
     for (char *rest = names.data; rest != NULL;) {
         const char *name = strsep(&rest, ",");
         name += strspn(name, " ");
-        if (is_form_of(name, wanted) || is_form_of(wanted, name))
+        if (is_form_of(name, query) || is_form_of(query, name))
             return true;
     }
 
@@ -99,17 +99,17 @@ bool sections_print_named(FILE *out, const struct builtin *page, const char *nam
     return is_found;
 }
 
-static bool mentions(const struct page_block *block, const char *wanted) {
+static bool mentions(const struct page_block *block, const char *query) {
     for (const char *at = block->begin; at < block->end; at++) {
         const bool begins_word = at == block->begin || !isalnum((unsigned char)at[-1]);
-        if (begins_word && begins_with(at, wanted))
+        if (begins_word && begins_with(at, query))
             return true;
     }
 
     return false;
 }
 
-bool sections_print_mentions(FILE *out, const struct builtin *page, const char *wanted) {
+bool sections_print_mentions(FILE *out, const struct builtin *page, const char *query) {
     struct page_block heading = { 0 }; /* until a paragraph below it has been printed */
     bool is_found = false;
 
@@ -121,7 +121,7 @@ bool sections_print_mentions(FILE *out, const struct builtin *page, const char *
 
         /* A heading that mentions the word brings its first paragraph with it. */
         const bool has_heading = heading.level > 0;
-        if (!mentions(&block, wanted) && !(has_heading && mentions(&heading, wanted)))
+        if (!mentions(&block, query) && !(has_heading && mentions(&heading, query)))
             continue;
 
         if (has_heading) {

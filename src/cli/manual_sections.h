@@ -18,6 +18,6 @@
  */
 bool sections_print_named(FILE *out, const struct builtin *page, const char *name);
 
-/* Prints the paragraphs of a page in which a word begins with `wanted`, below their headings.
+/* Prints the paragraphs of a page in which a word begins with `query`, below their headings.
  * Returns whether there is one. */
-bool sections_print_mentions(FILE *out, const struct builtin *page, const char *wanted);
+bool sections_print_mentions(FILE *out, const struct builtin *page, const char *query);

@@ -21,42 +21,43 @@
 static void add_value(const struct settings *settings, enum setting setting, struct text *out) {
     struct text line = text_local(100);
     setting_print(settings, setting, &line);
-    text_add(out, line.data + strlen(setting_word(setting)) + 1);
+    text_add(out, line.data + strlen(setting_name(setting)) + 1);
 }
 
 /* Does the command give this setting a default of its own?  Then it is in *own. */
-static bool has_own_default(const struct subcommand *command, enum setting setting,
-                            struct settings *own) {
-    settings_init(own);
-    if (command->own_defaults != NULL)
-        command->own_defaults(own);
-    return settings_have(own, setting);
+static bool has_default_override(const struct subcommand *command, enum setting setting,
+                                 struct settings *overrides) {
+    settings_init(overrides);
+    if (command->override_defaults != NULL)
+        command->override_defaults(overrides);
+    return settings_have(overrides, setting);
 }
 
-static void add_hop_default(const struct settings *usual, struct text *out) {
-    const struct timers timers = timers_derive(usual->nodes, usual->quorum, &usual->timers);
+static void add_hop_default(const struct settings *defaults, struct text *out) {
+    const struct timers timers =
+        timers_derive(defaults->nodes, defaults->quorum, &defaults->timers);
     text_addf(out, " %s; for programs %s; in the dashboard slow enough to watch",
               short_duration(timers.hop_us).data, short_duration(PROGRAM_HOP_US).data);
 }
 
 /* Adds what follows the word "default" for a setting, unless it has none.  `command` may be NULL.
  */
-static void add_usual_default(const struct subcommand *command, enum setting setting,
-                              struct text *out) {
-    struct settings usual;
-    settings_init(&usual);
+static void add_general_default(const struct subcommand *command, enum setting setting,
+                                struct text *out) {
+    struct settings defaults;
+    settings_init(&defaults);
 
     switch (setting) {
     case SETTING_NODES:
         /* A command that takes no --quorum does not run the built-in election. */
         if (command == NULL || (command->settings & SETTING_BIT(QUORUM)) != 0)
-            text_addf(out, " %d", usual.nodes);
+            text_addf(out, " %d", defaults.nodes);
         break;
     case SETTING_SEED:
         text_add(out, ": a random one");
         break;
     case SETTING_HOP:
-        add_hop_default(&usual, out);
+        add_hop_default(&defaults, out);
         break;
     case SETTING_HEARTBEAT:
     case SETTING_LEASE:
@@ -75,7 +76,7 @@ static void add_usual_default(const struct subcommand *command, enum setting set
     case SETTING_DRIFT:
     case SETTING_ENGINE:
         text_add_char(out, ' ');
-        add_value(&usual, setting, out);
+        add_value(&defaults, setting, out);
         break;
     default:
         break;
@@ -84,33 +85,33 @@ static void add_usual_default(const struct subcommand *command, enum setting set
 
 static void add_setting_default(const struct subcommand *command, enum setting setting,
                                 struct text *out) {
-    struct text said = text_local(OPTION_HELP_BYTES);
-    struct settings own;
+    struct text text = text_local(OPTION_HELP_BYTES);
+    struct settings overrides;
 
-    const bool has_own = command != NULL && has_own_default(command, setting, &own);
-    if (!has_own) {
-        add_usual_default(command, setting, &said);
-    } else if (setting < SETTING_OWN) {
-        text_add_char(&said, ' ');
-        add_value(&own, setting, &said);
+    const bool has_override = command != NULL && has_default_override(command, setting, &overrides);
+    if (!has_override) {
+        add_general_default(command, setting, &text);
+    } else if (setting < SETTING_CUSTOM) {
+        text_add_char(&text, ' ');
+        add_value(&overrides, setting, &text);
     }
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct subject_settings *part = subject_settings_of(*each);
         if (part->add_default != NULL)
-            part->add_default(setting, has_own, &said);
+            part->add_default(setting, has_override, &text);
     }
 
     for (int i = 0; command == NULL && command_set.list[i] != NULL; i++) {
-        if (!has_own_default(command_set.list[i], setting, &own))
+        if (!has_default_override(command_set.list[i], setting, &overrides))
             continue;
 
-        text_addf(&said, "%s in %s ", said.length > 0 ? ";" : "", command_set.list[i]->name);
-        add_value(&own, setting, &said);
+        text_addf(&text, "%s in %s ", text.length > 0 ? ";" : "", command_set.list[i]->name);
+        add_value(&overrides, setting, &text);
     }
 
-    if (said.length > 0)
-        text_addf(out, " (default%s)", said.data);
+    if (text.length > 0)
+        text_addf(out, " (default%s)", text.data);
 }
 
 /* ---- options ---- */
@@ -118,14 +119,14 @@ static void add_setting_default(const struct subcommand *command, enum setting s
 void option_help_add(const struct subcommand *command, const struct option_row *row,
                      struct text *out) {
     if (row->help == NULL)
-        option_row_join_words(row, out);
+        option_row_join_choices(row, out);
     else
         text_add(out, row->help);
 
     if (row->type == TAKES_SETTING)
         add_setting_default(command, (enum setting)row->min, out);
-    else if (row->preset != NULL && row->program_preset != NULL)
-        text_addf(out, " (default %s; for programs %s)", row->preset, row->program_preset);
-    else if (row->preset != NULL)
-        text_addf(out, " (default %s)", row->preset);
+    else if (row->default_value != NULL && row->program_default != NULL)
+        text_addf(out, " (default %s; for programs %s)", row->default_value, row->program_default);
+    else if (row->default_value != NULL)
+        text_addf(out, " (default %s)", row->default_value);
 }

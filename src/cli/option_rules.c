@@ -9,7 +9,7 @@
 #include "runtime/session/setup.h"
 
 /* Unlike options_has(), it also finds the settings of a run. */
-static const struct option_given *find_given(const struct options *self, const char *name) {
+static const struct parsed_option *find_given(const struct options *self, const char *name) {
     for (int i = 0; i < self->given_count; i++) {
         if (text_equal(self->given[i].name, name))
             return &self->given[i];
@@ -19,7 +19,7 @@ static const struct option_given *find_given(const struct options *self, const c
 }
 
 /* Returns "--seed" or "--set lease". */
-static struct line_text as_typed(const struct option_given *given) {
+static struct line_text as_typed(const struct parsed_option *given) {
     struct line_text typed;
     text_format(typed.data, sizeof typed.data, given->is_setting ? "--set %s" : "--%s",
                 given->name);
@@ -28,9 +28,9 @@ static struct line_text as_typed(const struct option_given *given) {
 
 enum err options_check_repeat(const struct options *self, const struct option_row *row,
                               const char *text, struct err_info *info) {
-    const struct option_given *first = find_given(self, row->name);
+    const struct parsed_option *first = find_given(self, row->name);
     if (first == NULL || text_equal(first->text, text) || row->is_repeatable ||
-        row->type == TAKES_TEXTS || row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES)
+        row->type == TAKES_TEXTS || row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES)
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE,
@@ -38,11 +38,11 @@ enum err options_check_repeat(const struct options *self, const struct option_ro
                         as_typed(first).data, first->text, text);
 }
 
-/* Commands share rows, so `only_with` may name options that this command does not have. */
-static enum err check_only_with(const struct options *self, const struct option_row *row,
-                                struct err_info *info) {
+/* Commands share rows, so `requires_one_of` may name options that this command does not have. */
+static enum err check_required_options(const struct options *self, const struct option_row *row,
+                                       struct err_info *info) {
     struct text choices = text_local(200);
-    for (const char *const *name = row->only_with; *name != NULL; name++) {
+    for (const char *const *name = row->requires_one_of; *name != NULL; name++) {
         const struct option_row *other = subcommand_row(subcommand_find(self->command), *name);
         if (find_given(self, *name) != NULL)
             return ERR_NONE;
@@ -57,15 +57,15 @@ static enum err check_only_with(const struct options *self, const struct option_
 
 enum err options_check_pairs(const struct options *self, struct err_info *info) {
     for (int i = 0; i < self->given_count; i++) {
-        const struct option_given *given = &self->given[i];
+        const struct parsed_option *given = &self->given[i];
         const struct option_row *row = subcommand_row(subcommand_find(self->command), given->name);
-        const struct option_given *rival =
-            row->not_with != NULL ? find_given(self, row->not_with) : NULL;
+        const struct parsed_option *conflicting =
+            row->conflicts_with != NULL ? find_given(self, row->conflicts_with) : NULL;
 
-        if (rival != NULL)
+        if (conflicting != NULL)
             return err_describe(info, ERR_USAGE, "%s and %s: give one of them",
-                                as_typed(rival).data, as_typed(given).data);
-        if (row->only_with != NULL && check_only_with(self, row, info) != ERR_NONE)
+                                as_typed(conflicting).data, as_typed(given).data);
+        if (row->requires_one_of != NULL && check_required_options(self, row, info) != ERR_NONE)
             return ERR_USAGE;
     }
 
@@ -86,11 +86,11 @@ int options_check_needs(const struct options *self, unsigned unmet) {
 #undef X
 
     for (int i = 0; i < self->given_count; i++) {
-        const struct option_given *given = &self->given[i];
+        const struct parsed_option *given = &self->given[i];
         if ((given->needs & unmet) != 0)
-            return setup_refuse("%s %s", as_typed(given).data,
-                                messages[__builtin_ctz(given->needs & unmet)]);
+            return setup_usage_error("%s %s", as_typed(given).data,
+                                     messages[__builtin_ctz(given->needs & unmet)]);
     }
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }

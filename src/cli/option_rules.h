@@ -10,12 +10,12 @@
 enum err options_check_repeat(const struct options *self, const struct option_row *row,
                               const char *text, struct err_info *info);
 
-/* Returns ERR_USAGE if the options violate an `only_with` or a `not_with`. */
+/* Returns ERR_USAGE if the options violate an `requires_one_of` or a `conflicts_with`. */
 enum err options_check_pairs(const struct options *self, struct err_info *info);
 
 /* Returns the NEEDS() that runs of this subject, with the chosen --format, do not meet. */
 unsigned options_unmet_needs(const struct options *self, const struct subject *subject);
 
 /* Prints an error and returns EXIT_USAGE if an option has one of the `unmet` needs.  Otherwise
- * returns EXIT_HOLDS. */
+ * returns EXIT_PASS. */
 int options_check_needs(const struct options *self, unsigned unmet);

@@ -34,16 +34,16 @@ const char *options_text(const struct options *self, const char *name) {
     return options_has(self, name) ? self->value[find(self, name)].text : NULL;
 }
 
-uint64_t options_number(const struct options *self, const char *name, uint64_t otherwise) {
-    return options_has(self, name) ? self->value[find(self, name)].number : otherwise;
+uint64_t options_number(const struct options *self, const char *name, uint64_t fallback) {
+    return options_has(self, name) ? self->value[find(self, name)].number : fallback;
 }
 
-int64_t options_us(const struct options *self, const char *name, int64_t otherwise) {
-    return options_has(self, name) ? self->value[find(self, name)].duration_us : otherwise;
+int64_t options_us(const struct options *self, const char *name, int64_t fallback) {
+    return options_has(self, name) ? self->value[find(self, name)].duration_us : fallback;
 }
 
-uint64_t options_word_bits(const struct options *self, const char *name, uint64_t otherwise) {
-    return options_has(self, name) ? self->value[find(self, name)].word_bits : otherwise;
+uint64_t options_choice_bits(const struct options *self, const char *name, uint64_t fallback) {
+    return options_has(self, name) ? self->value[find(self, name)].choice_bits : fallback;
 }
 
 void options_choose_demo(struct options *self) {
@@ -64,7 +64,7 @@ struct overwrite_policy options_overwrite_policy(const struct options *self) {
         .force = options_has(self, "force"),
         .inputs = self->operands,
         .input_count = self->operand_count,
-        .keys = options_text(self, "keys"),
+        .key_script = options_text(self, "keys"),
         .trace = options_text(self, "trace"),
     };
 }
@@ -77,7 +77,7 @@ struct tui_options options_tui(const struct options *self) {
         .begins_course = text_equal(self->command, cmd_course.name),
         .scenario_text = options_text(self, "scenario"),
         .settings = self->settings,
-        .beside = options_text(self, "beside"),
+        .compare = options_text(self, "beside"),
 
         .has_at = options_has(self, "at"),
         .at_us = options_us(self, "at", 0),
@@ -86,7 +86,7 @@ struct tui_options options_tui(const struct options *self) {
         .cols = (int)size.columns,
         .rows = (int)size.rows,
         .has_theme = options_has(self, "theme"),
-        .theme = (enum theme)options_value(self, "theme").word_index,
+        .theme = (enum theme)options_value(self, "theme").choice_index,
         .no_color = options_has(self, "no-color"),
         .ascii = options_has(self, "ascii"),
 

@@ -37,9 +37,10 @@ static struct winsize screen_size(void) {
 /* Returns the length of the longest line.  The last column stays free, because some terminals
  * begin a new line when it is written. */
 static int line_columns(void) {
-    const char *given = getenv("COLUMNS");
+    const char *env_columns = getenv("COLUMNS");
     uint64_t columns = 0;
-    if (given == NULL || !text_parse_uint(given, strlen(given), &columns) || columns == 0)
+    if (env_columns == NULL || !text_parse_uint(env_columns, strlen(env_columns), &columns) ||
+        columns == 0)
         columns = screen_size().ws_col;
 
     if (columns > COLUMNS_MAX)
@@ -97,7 +98,7 @@ static pid_t start_pager(const char *command, int input) {
 }
 
 /* Hands the text to a pager and waits for its end.  Returns false if it could not be started. */
-static bool page(const struct pager *self, const char *command) {
+static bool run_pager(const struct pager *self, const char *command) {
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0)
         return false;
@@ -132,7 +133,7 @@ static bool page(const struct pager *self, const char *command) {
 
 int pager_close(struct pager *self) {
     if (self->manual.out == stdout)
-        return EXIT_HOLDS;
+        return EXIT_PASS;
 
     if (fclose(self->manual.out) != 0 || self->text == NULL) {
         free(self->text);
@@ -145,9 +146,9 @@ int pager_close(struct pager *self) {
 
     /* The shell's prompt needs a row, too. */
     const char *command = lines >= screen_size().ws_row ? pager_command() : NULL;
-    if (command == NULL || !page(self, command))
+    if (command == NULL || !run_pager(self, command))
         print_lines(stdout, self->text);
 
     free(self->text);
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }

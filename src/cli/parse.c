@@ -36,15 +36,15 @@
 
 /* ---- values ---------------------------------------------------------------------------------- */
 
-/* Parses two numbers with the separator `between`, such as "3..5", into *left and *right.
+/* Parses two numbers with the separator `separator`, such as "3..5", into *left and *right.
  * Returns false unless both are from min to max. */
-static bool read_pair(const char *text, const char *between, uint64_t min, uint64_t max,
+static bool read_pair(const char *text, const char *separator, uint64_t min, uint64_t max,
                       uint64_t *left, uint64_t *right) {
-    const char *end = strstr(text, between);
+    const char *end = strstr(text, separator);
     if (end == NULL)
         return false;
 
-    const char *rest = end + strlen(between);
+    const char *rest = end + strlen(separator);
     return text_parse_uint(text, (size_t)(end - text), left) &&
            text_parse_uint(rest, strlen(rest), right) && *left >= min && *left <= max &&
            *right >= min && *right <= max;
@@ -98,8 +98,9 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     char *end;
 
     /* If the row has fixed words, the text must be one of them, and `word` becomes its index. */
-    while (option_row_word(row, word) != NULL && !text_equal(option_row_word(row, word), text)) {
-        if (option_row_word(row, ++word) == NULL)
+    while (option_row_choice(row, word) != NULL &&
+           !text_equal(option_row_choice(row, word), text)) {
+        if (option_row_choice(row, ++word) == NULL)
             return false;
     }
 
@@ -109,24 +110,24 @@ static bool read_value(const struct option_row *row, struct option_value *value)
     case TAKES_SETTINGS:
     case TAKES_SETTING:
         return true;
-    case TAKES_WORD:
-        value->word_index = (uint64_t)word;
+    case TAKES_CHOICE:
+        value->choice_index = (uint64_t)word;
         return true;
-    case TAKES_WORDS:
-        value->word_bits |= UINT64_C(1) << word;
+    case TAKES_CHOICES:
+        value->choice_bits |= UINT64_C(1) << word;
         return true;
     case TAKES_PROPERTIES:
         /* The row's words are "all" and the names of properties, so the text was checked above.
          * The bit is the enum property, not the index of the word; "all" gives PROPERTY_COUNT. */
-        value->word_bits |= UINT64_C(1) << property_by_name(text);
+        value->choice_bits |= UINT64_C(1) << property_by_name(text);
         return true;
     case TAKES_NUMBER:
         return read_number(row, text, &value->number);
     case TAKES_RANGE:
         return read_range(row, text, &value->range);
-    case TAKES_PART:
-        return read_pair(text, "/", 1, UINT64_MAX, &value->part.index, &value->part.count) &&
-               value->part.index <= value->part.count;
+    case TAKES_SHARD:
+        return read_pair(text, "/", 1, UINT64_MAX, &value->shard.index, &value->shard.count) &&
+               value->shard.index <= value->shard.count;
     case TAKES_SIZE:
         return read_pair(text, "x", 1, SCREEN_COLS_MAX, &value->size.columns, &value->size.rows) &&
                value->size.rows <= SCREEN_ROWS_MAX;
@@ -152,13 +153,13 @@ static bool read_value(const struct option_row *row, struct option_value *value)
 
 /* Returns ERR_USAGE with a message that `text` is no value for this option, and what is expected
  * instead. */
-static enum err refuse_value(const struct option_row *row, const char *text,
+static enum err reject_value(const struct option_row *row, const char *text,
                              struct err_info *info) {
-    const char *words[OPTION_WORDS_MAX];
-    const int count = option_row_words(row, words);
+    const char *choices[OPTION_CHOICES_MAX];
+    const int count = option_row_choices(row, choices);
     struct text expected = text_local(500);
     if (count > 0) {
-        option_row_join_words(row, &expected);
+        option_row_join_choices(row, &expected);
     } else if (row->type == TAKES_DURATION) {
         /* 1000000s is STATEMENT_DURATION_MAX_US. */
         text_addf(&expected, "%s%s, to 1000000s", DURATION_SYNTAX, row->min > 0 ? ", above 0" : "");
@@ -174,7 +175,7 @@ static enum err refuse_value(const struct option_row *row, const char *text,
     }
 
     /* A very long list would crowd out the hint. */
-    const struct line_text hint = did_you_mean(text, words, count);
+    const struct line_text hint = did_you_mean(text, choices, count);
     if (hint.data[0] != '\0' && expected.length > sizeof info->text / 2)
         return err_describe(info, ERR_USAGE, "%s%s: `%.60s` is unknown%s", option_row_prefix(row),
                             row->name, text, hint.data);
@@ -189,27 +190,29 @@ struct option_value options_value(const struct options *self, const char *name) 
     }
 
     const struct option_row *row = subcommand_row(subcommand_find(self->command), name);
-    if (row == NULL || row->preset == NULL)
+    if (row == NULL || row->default_value == NULL)
         return (struct option_value){ 0 };
 
-    const bool is_other = row->program_preset != NULL && settings_have_command(&self->settings);
+    const bool uses_program_default =
+        row->program_default != NULL && settings_have_command(&self->settings);
     struct option_value value = { .name = row->name,
-                                  .text = is_other ? row->program_preset : row->preset };
+                                  .text = uses_program_default ? row->program_default
+                                                               : row->default_value };
     const bool is_valid = read_value(row, &value);
     ENSURE(is_valid);
     return value;
 }
 
-/* Adds the bit of each word in value->text, where commas separate them, to value->word_bits. */
-static enum err take_list(const struct option_row *row, struct option_value *value,
-                          struct err_info *info) {
+/* Adds the bit of each word in value->text, where commas separate them, to value->choice_bits. */
+static enum err parse_list(const struct option_row *row, struct option_value *value,
+                           struct err_info *info) {
     for (const char *at = value->text;; at++) {
         const int length = (int)strcspn(at, ",");
         struct option_value word = { .text = text_temp("%.*s", length, at) };
         if (!read_value(row, &word))
-            return refuse_value(row, word.text, info);
+            return reject_value(row, word.text, info);
 
-        value->word_bits |= word.word_bits;
+        value->choice_bits |= word.choice_bits;
         at += length;
         if (*at == '\0')
             return ERR_NONE;
@@ -223,21 +226,21 @@ static enum err store_value(struct options *self, const struct option_row *row, 
                             struct err_info *info) {
     struct option_value value = { .name = row->name, .text = text };
 
-    /* word_bits collects all occurrences of the option, so begin with the earlier ones. */
-    const bool is_list = row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES;
+    /* choice_bits collects all occurrences of the option, so begin with the earlier ones. */
+    const bool is_list = row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES;
     if (is_list)
-        value.word_bits = options_word_bits(self, row->name, 0);
+        value.choice_bits = options_choice_bits(self, row->name, 0);
 
     struct statement_error error;
     if (row->type == TAKES_SETTING) {
         if (settings_set(&self->settings, (enum setting)row->min, text, &error))
             return ERR_NONE;
 
-        const bool is_alone =
+        const bool is_single_node =
             row->min == SETTING_NODES && text_equal(text, "1") && self->program != NULL;
         return err_describe(info, ERR_USAGE, "%s%s: %s%s", option_row_prefix(row), row->name,
                             error.message,
-                            is_alone ? "; a single application is given with --app" : "");
+                            is_single_node ? "; a single application is given with --app" : "");
     }
 
     /* All values of this type go to one list, whatever the option's name. */
@@ -249,11 +252,11 @@ static enum err store_value(struct options *self, const struct option_row *row, 
     }
 
     if (is_list) {
-        const enum err err = take_list(row, &value, info);
+        const enum err err = parse_list(row, &value, info);
         if (err != ERR_NONE)
             return err;
     } else if (!read_value(row, &value)) {
-        return refuse_value(row, text, info);
+        return reject_value(row, text, info);
     }
 
     /* A flag counts how often it is given, as in -vv. */
@@ -265,11 +268,11 @@ static enum err store_value(struct options *self, const struct option_row *row, 
 }
 
 /* Stores an option, and notes it as it was typed, for the commands that repeat a run. */
-static enum err take_option(struct options *self, const struct option_row *row, const char *text,
-                            struct err_info *info) {
-    if (self->given_count == OPTIONS_GIVEN_MAX)
+static enum err add_option(struct options *self, const struct option_row *row, const char *text,
+                           struct err_info *info) {
+    if (self->given_count == PARSED_OPTIONS_MAX)
         return err_describe(info, ERR_USAGE, "a command takes at most %d options",
-                            OPTIONS_GIVEN_MAX);
+                            PARSED_OPTIONS_MAX);
 
     const enum err err = options_check_repeat(self, row, text, info);
     if (err != ERR_NONE)
@@ -278,12 +281,12 @@ static enum err take_option(struct options *self, const struct option_row *row, 
     const struct subcommand *command = subcommand_find(self->command);
     const bool is_restricted =
         row->type == TAKES_SETTING && (command->restricted.settings >> row->min & 1) != 0;
-    self->given[self->given_count++] = (struct option_given){
+    self->given[self->given_count++] = (struct parsed_option){
         .name = row->name,
         .text = text,
         .has_text = row->argument[0] != '\0',
         .is_setting = row->is_setting,
-        .needs = is_restricted ? command->restricted.needs : row->needs,
+        .needs = is_restricted ? command->restricted.operands_help : row->needs,
     };
     return store_value(self, row, text, info);
 }
@@ -326,18 +329,18 @@ static const struct option_row *nearest_row(const struct subcommand *command, co
         names[i] = rows[i]->name;
 
     /* A single letter is too short to guess from. */
-    const char *nearest = strlen(name) > 1 ? text_nearest(name, names, (size_t)count) : NULL;
+    const char *nearest = strlen(name) > 1 ? text_closest_match(name, names, (size_t)count) : NULL;
     return nearest != NULL ? subcommand_row(command, nearest) : NULL;
 }
 
 /* Refuses `typed`, which is an option with its dashes or the name of a setting.  `value` is what
  * follows it, or NULL. */
-static enum err refuse_name(const struct subcommand *command, const char *typed, const char *value,
+static enum err reject_name(const struct subcommand *command, const char *typed, const char *value,
                             struct err_info *info) {
     const char *name = typed + strspn(typed, "-");
     const struct option_row *same = subcommand_row(command, name);
-    const struct option_row *meant = same != NULL ? same : nearest_row(command, name);
-    struct text message = text_in(info->text, sizeof info->text);
+    const struct option_row *suggestion = same != NULL ? same : nearest_row(command, name);
+    struct text message = text_init(info->text, sizeof info->text);
     if (same == NULL)
         add_owners(command, name, &message);
 
@@ -345,22 +348,23 @@ static enum err refuse_name(const struct subcommand *command, const char *typed,
     if (!has_owners)
         text_addf(&message, "unknown %s `%.60s`", name > typed ? "option" : "setting", typed);
 
-    if (meant != NULL) {
-        text_addf(&message, "; did you mean `%s%s", option_row_prefix(meant), meant->name);
-        if (meant->is_setting && meant->argument[0] != '\0')
-            text_addf(&message, "=%.60s", value != NULL ? value : meant->argument);
+    if (suggestion != NULL) {
+        text_addf(&message, "; did you mean `%s%s", option_row_prefix(suggestion),
+                  suggestion->name);
+        if (suggestion->is_setting && suggestion->argument[0] != '\0')
+            text_addf(&message, "=%.60s", value != NULL ? value : suggestion->argument);
         text_add(&message, "`?");
     }
 
     if (same != NULL || has_owners)
         return ERR_USAGE;
 
-    if (command_set.if_unknown != NULL && meant == NULL)
-        text_addf(&message, "; %s", command_set.if_unknown);
+    if (command_set.unknown_hint != NULL && suggestion == NULL)
+        text_addf(&message, "; %s", command_set.unknown_hint);
     else if (name == typed)
         text_add(&message, " (ringleader list settings)");
     else
-        text_addf(&message, " (%s --help)", subcommand_typed(command).data);
+        text_addf(&message, " (%s --help)", subcommand_invocation(command).data);
     return ERR_USAGE;
 }
 
@@ -374,7 +378,7 @@ static const struct option_row *row_of_item(const struct subcommand *command, co
 static bool takes_list(const struct option_row *row) {
     if (row->type == TAKES_SETTING)
         return setting_row((enum setting)row->min)->type == VALUE_LIST;
-    return row->type == TAKES_WORDS || row->type == TAKES_PROPERTIES;
+    return row->type == TAKES_CHOICES || row->type == TAKES_PROPERTIES;
 }
 
 /* Ends the first item at its comma, and returns the others or NULL.  A list has commas of its own,
@@ -393,8 +397,8 @@ static char *split_item(const struct subcommand *command, char *items) {
 }
 
 /* Stores one "NAME=VALUE", or the "NAME" of a flag. */
-static enum err take_item(struct options *self, const struct subcommand *command, const char *item,
-                          struct err_info *info) {
+static enum err parse_setting(struct options *self, const struct subcommand *command,
+                              const char *item, struct err_info *info) {
     const size_t length = strcspn(item, "=");
     const char *name = text_temp("%.*s", (int)length, item);
     const char *value = item[length] == '=' ? item + length + 1 : NULL;
@@ -406,23 +410,23 @@ static enum err take_item(struct options *self, const struct subcommand *command
 
     /* The lease is an option, but is often changed together with the other timers. */
     if (row == NULL || (!row->is_setting && row != option_of_setting(SETTING_LEASE)))
-        return refuse_name(command, name, value, info);
+        return reject_name(command, name, value, info);
     if (value == NULL && row->argument[0] != '\0')
         return err_describe(info, ERR_USAGE, "`%s` needs a value: --set %s=%s", name, name,
                             row->argument);
     if (value != NULL && row->argument[0] == '\0')
         return err_describe(info, ERR_USAGE, "`%s` takes no value: --set %s", name, name);
 
-    return take_option(self, row, value != NULL ? value : "", info);
+    return add_option(self, row, value != NULL ? value : "", info);
 }
 
-static enum err take_items(struct options *self, const struct subcommand *command, char *items,
-                           struct err_info *info) {
+static enum err parse_settings(struct options *self, const struct subcommand *command, char *items,
+                               struct err_info *info) {
     enum err err = ERR_NONE;
     while (err == ERR_NONE && items != NULL) {
         const char *item = items;
         items = split_item(command, items);
-        err = take_item(self, command, item, info);
+        err = parse_setting(self, command, item, info);
     }
 
     return err;
@@ -432,12 +436,12 @@ static enum err take_items(struct options *self, const struct subcommand *comman
 
 enum { LONG_OPTION = 256 }; /* getopt returns this plus the index of the row */
 
-/* Takes the option for which getopt has just returned `answer`: '?' if it is unknown or has an
+/* Takes the option for which getopt has just returned `result`: '?' if it is unknown or has an
  * unwanted value, and ':' if it lacks one.  An abbreviation counts as unknown. */
-static enum err take_answer(struct options *self, const struct subcommand *command, int answer,
-                            char **argv, struct err_info *info) {
-    const bool is_bad = answer == '?' || answer == ':';
-    const int code = is_bad ? optopt : answer;
+static enum err handle_getopt_result(struct options *self, const struct subcommand *command,
+                                     int result, char **argv, struct err_info *info) {
+    const bool is_bad = result == '?' || result == ':';
+    const int code = is_bad ? optopt : result;
 
     /* The option is two words back if its value was a word of its own. */
     char **word = &argv[optind - (!is_bad && optarg == argv[optind - 1] ? 2 : 1)];
@@ -450,20 +454,20 @@ static enum err take_answer(struct options *self, const struct subcommand *comma
 
     const struct option_row *row = subcommand_option(command, typed.data);
     if (row == NULL)
-        return refuse_name(command, typed.data, equals != NULL ? equals + 1 : word[1], info);
+        return reject_name(command, typed.data, equals != NULL ? equals + 1 : word[1], info);
     if (is_bad)
         return err_describe(info, ERR_USAGE, "`%s` %s value", typed.data,
-                            answer == ':' ? "needs a" : "takes no");
+                            result == ':' ? "needs a" : "takes no");
     if (row->type == TAKES_SETTINGS)
-        return take_items(self, command, optarg, info);
+        return parse_settings(self, command, optarg, info);
 
-    return take_option(self, row, optarg != NULL ? optarg : "", info);
+    return add_option(self, row, optarg != NULL ? optarg : "", info);
 }
 
 /* Parses the options in argv with getopt_long(), and makes the remaining words the operands.
  * Returns ERR_USAGE for the first option that is wrong. */
-static enum err take_options(struct options *self, const struct subcommand *command, int argc,
-                             char **argv, struct err_info *info) {
+static enum err parse_options(struct options *self, const struct subcommand *command, int argc,
+                              char **argv, struct err_info *info) {
     const struct option_row *rows[OPTIONS_MAX];
     const int count = subcommand_options(command, rows);
     struct option longs[OPTIONS_MAX + 1] = { 0 };
@@ -480,8 +484,8 @@ static enum err take_options(struct options *self, const struct subcommand *comm
 
     opterr = 0;
     optind = 0; /* not 1: this also resets getopt after a line that was refused halfway */
-    for (int answer; (answer = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
-        const enum err err = take_answer(self, command, answer, argv, info);
+    for (int result; (result = getopt_long(argc, argv, shorts.data, longs, NULL)) != -1;) {
+        const enum err err = handle_getopt_result(self, command, result, argv, info);
         if (err != ERR_NONE)
             return err;
     }
@@ -495,23 +499,23 @@ static enum err take_options(struct options *self, const struct subcommand *comm
 
 /* Returns ERR_USAGE if one of our options stands behind the name of an entry of a catalog, which
  * would get it and refuse to start. */
-static enum err check_entry_options(char *const *words, int count, struct err_info *info) {
-    if (catalog_find(words[0]) == NULL)
+static enum err check_entry_options(char *const *arguments, int count, struct err_info *info) {
+    if (catalog_find(arguments[0]) == NULL)
         return ERR_NONE;
 
     for (int i = 1; i < count; i++) {
-        const char *name = text_temp(" %.*s ", (int)strcspn(words[i], "="), words[i]);
+        const char *name = text_temp(" %.*s ", (int)strcspn(arguments[i], "="), arguments[i]);
         if (strstr(catalog_in_use()->reserved_options, name) != NULL)
             return err_describe(info, ERR_USAGE,
                                 "%.60s is an option of ringleader; put it before `-- %.60s`",
-                                words[i], words[0]);
+                                arguments[i], arguments[0]);
     }
 
     return ERR_NONE;
 }
 
 /* Makes the last `count` words of the line the program that each node runs. */
-static enum err set_program(struct options *self, char *const *words, int count,
+static enum err set_program(struct options *self, char *const *arguments, int count,
                             struct err_info *info) {
     /* With one byte more than a setting holds, a line that is too long is refused, and not cut. */
     struct text command = text_local(PROGRAM_BYTES + 1);
@@ -519,18 +523,18 @@ static enum err set_program(struct options *self, char *const *words, int count,
     for (int i = 0; i < count; i++) {
         if (i > 0)
             text_add_char(&command, ' ');
-        text_add_argument(&command, words[i]);
+        text_add_posix_quoted(&command, arguments[i]);
     }
 
-    self->program = words;
+    self->program = arguments;
     if (!settings_set(&self->settings, SETTING_PROGRAM, command.data, &error))
         return err_describe(info, ERR_USAGE, "--: %s", error.message);
 
-    return check_entry_options(words, count, info);
+    return check_entry_options(arguments, count, info);
 }
 
 /* Takes the words after `--`, if any, as the program, and lowers *argc to exclude them. */
-static enum err take_program(struct options *self, int *argc, char **argv, struct err_info *info) {
+static enum err parse_program(struct options *self, int *argc, char **argv, struct err_info *info) {
     int dashes = 1;
     while (dashes < *argc && !text_equal(argv[dashes], "--"))
         dashes++;
@@ -561,18 +565,18 @@ static bool names_scenario(const char *word) {
            catalog_scenario(word) != NULL;
 }
 
-static bool is_shipped(const char *word) {
-    return catalog_find(word) != NULL || gallery_find(word) != NULL;
+static bool is_bundled(const char *word) {
+    return catalog_find(word) != NULL || example_program_find(word) != NULL;
 }
 
 /* What is shipped needs no `--` if it is the last operand, as in `ringleader raft`. */
-static enum err take_bare_program(struct options *self, const struct subcommand *command,
-                                  struct err_info *info) {
+static enum err parse_bare_program(struct options *self, const struct subcommand *command,
+                                   struct err_info *info) {
     if (!command->takes_program || self->program != NULL || self->operand_count == 0)
         return ERR_NONE;
 
     char *const *last = &self->operands[self->operand_count - 1];
-    if (!is_shipped(*last) || (takes_scenarios(command) && names_scenario(*last)))
+    if (!is_bundled(*last) || (takes_scenarios(command) && names_scenario(*last)))
         return ERR_NONE;
 
     self->operand_count--;
@@ -595,18 +599,18 @@ static struct line_text suggest_operand(const struct subcommand *command, const 
     return did_you_mean(word, names, count);
 }
 
-static enum err refuse_first_word(const char *word, struct err_info *info) {
+static enum err reject_first_word(const char *word, struct err_info *info) {
     if (word[0] != '\0' && subcommand_find(word) != NULL)
         return err_describe(info, ERR_USAGE, "the command `%s` must come before its options", word);
 
-    struct stat about;
-    if (stat(word, &about) == 0 && S_ISDIR(about.st_mode))
+    struct stat file_info;
+    if (stat(word, &file_info) == 0 && S_ISDIR(file_info.st_mode))
         return err_describe(
             info, ERR_USAGE,
             "%.200s is a folder; name a trace in it, or give it to `ringleader explain`", word);
 
     const struct line_text hint = suggest_operand(&cmd_dashboard, word);
-    struct text message = text_in(info->text, sizeof info->text);
+    struct text message = text_init(info->text, sizeof info->text);
     text_addf(&message, "`%.60s` is not a command, a scenario, a system or a file%s", word,
               hint.data);
     for (int i = 1; hint.data[0] == '\0' && command_set.list[i] != NULL; i++)
@@ -621,17 +625,17 @@ static enum err check_operand(const struct subcommand *command, const char *word
                               struct err_info *info) {
     if (takes_scenarios(command) && (names_scenario(word) || strpbrk(word, "./") != NULL))
         return ERR_NONE;
-    if (is_shipped(word))
+    if (is_bundled(word))
         return err_describe(info, ERR_USAGE,
                             "what the nodes run comes last: %s ... -- %.60s [ITS OPTIONS]",
-                            subcommand_typed(command).data, word);
+                            subcommand_invocation(command).data, word);
 
     const struct line_text hint = suggest_operand(command, word);
-    if (command_set.if_unknown != NULL && hint.data[0] == '\0' && subcommand_find(word) == NULL)
+    if (command_set.unknown_hint != NULL && hint.data[0] == '\0' && subcommand_find(word) == NULL)
         return err_describe(info, ERR_USAGE, "there is no `%.60s` here; %s", word,
-                            command_set.if_unknown);
+                            command_set.unknown_hint);
     if (command == &cmd_dashboard)
-        return refuse_first_word(word, info);
+        return reject_first_word(word, info);
     if (command->operands[0] != '\0')
         return ERR_NONE;
 
@@ -658,10 +662,10 @@ static enum err check_required(enum property property, const struct subject *sub
         const struct setting_info *row = setting_row(i);
         if (row->property != NULL && text_equal(row->property, name))
             return err_describe(info, ERR_USAGE, "%s is required by giving %s%s", name,
-                                setting_prefix(i), row->word);
+                                setting_prefix(i), row->name);
     }
 
-    if (property >= PROPERTY_OWN && property_is_on_request(property))
+    if (property >= PROPERTY_FIRST_CUSTOM && property_is_on_request(property))
         return err_describe(info, ERR_USAGE, "%s needs no --require, and is checked only %s", name,
                             property_info(property)->help);
 
@@ -684,8 +688,8 @@ static enum err check_required(enum property property, const struct subject *sub
 
 /* Returns ERR_USAGE if the command or its options do not suit what the nodes run. */
 static enum err check_program(const struct options *self, struct err_info *info) {
-    const struct subject *subject = subject_meant(&self->settings);
-    const uint64_t required = options_word_bits(self, "require", 0);
+    const struct subject *subject = subject_select(&self->settings);
+    const uint64_t required = options_choice_bits(self, "require", 0);
     enum err err = ERR_NONE;
     for (enum property i = 0; err == ERR_NONE && i < properties_in_use(); i++) {
         if ((required >> i & 1) != 0)
@@ -705,7 +709,7 @@ static enum err check_operands(struct options *self, const struct subcommand *co
     static char dash[] = "-", *const only_stdin[] = { dash };
     const char *syntax = command->operands, *blank = syntax[0] != '\0' ? " " : "";
     /* Without "..." a command takes one operand, or none if its syntax is empty. */
-    const int most = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
+    const int operands_max = strstr(syntax, "...") != NULL ? INT_MAX : syntax[0] != '\0';
     struct stat input;
 
     /* `journalctl | ringleader explain` */
@@ -720,20 +724,21 @@ static enum err check_operands(struct options *self, const struct subcommand *co
                    ? ERR_NONE
                    : err_describe(info, ERR_USAGE, "give either --scenario or `%.100s`",
                                   self->operands[0]);
-    if (self->operand_count > most)
-        return err_describe(info, ERR_USAGE,
-                            "`%.60s` is one word too many; usage: %s [OPTIONS]%s%s",
-                            self->operands[most], subcommand_typed(command).data, blank, syntax);
-    if (self->operand_count > 0 || most == 0 || syntax[0] == '[')
+    if (self->operand_count > operands_max)
+        return err_describe(
+            info, ERR_USAGE, "`%.60s` is one word too many; usage: %s [OPTIONS]%s%s",
+            self->operands[operands_max], subcommand_invocation(command).data, blank, syntax);
+    if (self->operand_count > 0 || operands_max == 0 || syntax[0] == '[')
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "`%s` needs %s.\n            Example: ringleader %s %s",
-                        command->name, command->needs != NULL ? command->needs : syntax,
+                        command->name,
+                        command->operands_help != NULL ? command->operands_help : syntax,
                         command->name, command->example != NULL ? command->example : "--help");
 }
 
 /* Removes each --headless before any `--` from the words, and returns whether there was one. */
-static bool take_headless(int *argc, char **argv) {
+static bool remove_headless(int *argc, char **argv) {
     const int before = *argc;
     for (int i = 1; i < *argc && !text_equal(argv[i], "--");) {
         if (!text_equal(argv[i], "--headless")) {
@@ -766,20 +771,20 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     if (argc > 1 && argv[1][0] != '\0' && subcommand_find(argv[1]) != NULL) {
         command = subcommand_find(*++argv);
         argc--;
-    } else if (argc > 1 && argv[1][0] != '-' && !is_shipped(argv[1]) &&
+    } else if (argc > 1 && argv[1][0] != '-' && !is_bundled(argv[1]) &&
                check_operand(command, argv[1], info) != ERR_NONE) {
         return ERR_USAGE; /* the options of a mistyped command are not to blame */
     }
 
     /* The dashboard without a screen is `run`. */
     const bool headless =
-        (command == &cmd_dashboard || command == &cmd_run) && take_headless(&argc, argv);
+        (command == &cmd_dashboard || command == &cmd_run) && remove_headless(&argc, argv);
     if (headless)
         command = &cmd_run;
 
     *self = (struct options){ .command = command->name };
     settings_init(&self->settings);
-    enum err err = command->takes_program ? take_program(self, &argc, argv, info) : ERR_NONE;
+    enum err err = command->takes_program ? parse_program(self, &argc, argv, info) : ERR_NONE;
     if (err == ERR_NONE && asks_entry_for_help(self->program)) {
         self->command = "help";
         self->operands = self->program;
@@ -788,9 +793,9 @@ enum err options_parse(struct options *self, int argc, char **argv, struct err_i
     }
 
     if (err == ERR_NONE)
-        err = take_options(self, command, argc, argv, info);
+        err = parse_options(self, command, argc, argv, info);
     if (err == ERR_NONE)
-        err = take_bare_program(self, command, info);
+        err = parse_bare_program(self, command, info);
     if (err != ERR_NONE || options_has(self, "help") || options_has(self, "version"))
         return err;
 

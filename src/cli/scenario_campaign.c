@@ -32,22 +32,22 @@ struct scenario_campaign {
 
 static const struct scenario_row *row_of(const struct scenario_request *request,
                                          const struct campaign_run *run) {
-    return &request->rows[run->place.position / request->seed_count];
+    return &request->rows[run->order.position / request->seed_count];
 }
 
-static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
+static enum campaign_next next_run(struct campaign *campaign, struct campaign_run *run) {
     const struct scenario_campaign *self = campaign->context;
     const struct scenario_request *request = self->request;
-    if (run->place.position >= campaign->count)
+    if (run->order.position >= campaign->count)
         return NEXT_NONE;
 
     const struct scenario_row *row = row_of(request, run);
     run->spec = row->spec;
-    run->spec.header.seed += run->place.position % request->seed_count;
+    run->spec.header.seed += run->order.position % request->seed_count;
     if (!request->is_series && row->trace[0] != '\0')
         run->spec.trace = row->trace;
 
-    struct text name = text_in(run->name, sizeof run->name);
+    struct text name = text_init(run->name, sizeof run->name);
     text_add(&name, row->name);
     if (request->seed_count > 1)
         text_addf(&name, ", seed %" PRIu64, run->spec.header.seed);
@@ -66,57 +66,58 @@ static bool is_text_misleading(const struct session *session) {
            !settings_have_command(&session->scenario->header);
 }
 
-static int64_t narrate_text(void *context, struct run *run) {
-    const struct narrator *narrator = context;
-    if (narrator->level <= NARRATE_QUIET || is_text_misleading(run_session(run)))
+static int64_t print_scenario_text(void *context, struct run *run) {
+    const struct event_printer *printer = context;
+    if (printer->level <= PRINT_QUIET || is_text_misleading(run_session(run)))
         return TIME_NEVER;
 
-    for (const char *text; (text = run_next_text(run)) != NULL; (void)fflush(narrator->out))
-        print(narrator->out, text[0] != '\0' ? "            %s\n" : "%s\n", text);
+    for (const char *text; (text = run_next_text(run)) != NULL; (void)fflush(printer->out))
+        print(printer->out, text[0] != '\0' ? "            %s\n" : "%s\n", text);
     return TIME_NEVER;
 }
 
-static void narrate_event(void *context, struct run *run, const struct event *event) {
-    (void)narrate_text(context, run);
-    narrator_event(context, event);
+static void print_event(void *context, struct run *run, const struct event *event) {
+    (void)print_scenario_text(context, run);
+    event_printer_event(context, event);
 }
 
-static void narrate_end(void *context, struct run *run, struct run_result *result) {
+static void print_final_text(void *context, struct run *run, struct run_result *result) {
     (void)result;
-    (void)narrate_text(context, run);
+    (void)print_scenario_text(context, run);
 }
 
-static void play(const struct campaign *campaign, struct campaign_run *run) {
+static void execute_run(const struct campaign *campaign, struct campaign_run *run) {
     const struct scenario_campaign *self = campaign->context;
     const struct scenario_request *request = self->request;
     FILE *out = request->output.format == RESULTS_TEXT ? request->output.out : stderr;
-    struct narrator narrator;
-    const struct run_observer observer = { &narrator, .after = narrate_event, .steer = narrate_text,
-                                           .end = narrate_end };
+    struct event_printer printer;
+    const struct run_observer observer = { &printer, .after = print_event,
+                                           .before_step = print_scenario_text,
+                                           .end = print_final_text };
 
-    narrator_begin(&narrator, out, run->is_replay ? NARRATE_SILENT : request->narration,
-                   &run->spec.header);
-    run_play(&run->spec, &observer, &run->result);
+    event_printer_begin(&printer, out, run->is_replay ? PRINT_SILENT : request->print_level,
+                        &run->spec.header);
+    run_execute(&run->spec, &observer, &run->result);
 }
 
 /* ---- results ---- */
 
 /* A scenario from stdin is in no command, but the kept folder has it. */
-static void add_repetition(struct results *results, struct entry *entry) {
+static void add_repro_command(struct results *results, struct entry *entry) {
     if (text_equal(entry->source, "-")) {
         results_add_lines(
-            results, &entry->story,
+            results, &entry->incident,
             text_temp("to repeat: run the same command with --seed %" PRIu64, entry->seed));
         return;
     }
 
     struct text command = text_local(COMMAND_LINE_BYTES);
-    repeat_describe_seed(results->line, entry->source, entry->configuration, entry->seed, NULL,
-                         &command);
-    entry->repeat = results_copy(results, command.data);
+    reproduce_describe_seed(results->command_line, entry->source, entry->configuration, entry->seed,
+                            NULL, &command);
+    entry->repeat_command = results_copy(results, command.data);
 }
 
-static void take(struct campaign *campaign, struct campaign_run *run) {
+static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     struct scenario_campaign *self = campaign->context;
     struct results *results = &self->reporter.results;
     const struct scenario_row *row = row_of(self->request, run);
@@ -126,11 +127,11 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
 
     entry->source = row->operand;
     entry->configuration = row->configuration;
-    if (entry->is_measured && entry->exit != EXIT_HOLDS)
-        add_repetition(results, entry);
+    if (entry->is_measured && entry->exit != EXIT_PASS)
+        add_repro_command(results, entry);
     results->total[SCENARIO_REAL_RUNS] +=
         run->result.has_started && run->spec.header.subject->runs_in_real_time;
-    reporter_take(&self->reporter, entry, run);
+    reporter_add(&self->reporter, entry, run);
 }
 
 /* Names each thing that is under test once. */
@@ -171,9 +172,9 @@ static void align_timelines(struct results *results) {
             continue;
 
         for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-            const struct entry *other = group.shown;
+            const struct entry *other = group.worst;
             if (other->record != NULL && other->scenario == entry->scenario)
-                entry->axis_us = time_max(entry->axis_us, other->length_us);
+                entry->axis_us = time_max(entry->axis_us, other->duration_us);
         }
     }
 }
@@ -189,45 +190,45 @@ enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int 
     }
 
     if (are_real)
-        return PLAY_IN_WORKERS;
-    return are_simulated && is_series ? PLAY_ON_THREADS : PLAY_IN_TURN;
+        return CAMPAIGN_WORKERS;
+    return are_simulated && is_series ? CAMPAIGN_THREADS : CAMPAIGN_SEQUENTIAL;
 }
 
 /* Only a run that is played in turn is narrated while it goes on. */
 static enum campaign_mode choose_mode(const struct scenario_request *request) {
     if (request->limits.jobs == 1 || (request->row_count == 1 && !request->is_series))
-        return PLAY_IN_TURN;
+        return CAMPAIGN_SEQUENTIAL;
     return scenario_campaign_mode(request->rows, request->row_count, request->is_series);
 }
 
-int scenario_campaign_play(const struct scenario_request *request) {
+int scenario_campaign_execute(const struct scenario_request *request) {
     struct scenario_campaign self = { .request = request };
-    const int refusal = reporter_open(&self.reporter, &scenario_results, &request->output);
-    if (refusal != EXIT_HOLDS)
-        return refusal;
+    const int code = reporter_open(&self.reporter, &scenario_results, &request->output);
+    if (code != EXIT_PASS)
+        return code;
 
     struct results *results = &self.reporter.results;
     name_subjects(request, results);
     results->scenarios_hash = hash_scenarios(request);
     results->total[SCENARIO_CONFIGURATIONS] = request->configuration_count;
     if (request->is_series) {
-        results->total[SCENARIO_RUNS_EACH] =
+        results->total[SCENARIO_RUNS_PER_GROUP] =
             (int64_t)(request->seed_count * request->limits.repeats);
-        programs_first_seed(request->rows[0].spec.header.seed);
+        programs_set_determinism_seed(request->rows[0].spec.header.seed);
     }
 
     struct campaign campaign = {
         .context = &self,
         .count = (uint64_t)request->row_count * request->seed_count,
         .mode = choose_mode(request),
-        .next = next,
-        .play = play,
-        .take = take,
+        .next = next_run,
+        .execute = execute_run,
+        .on_result = handle_result,
     };
     struct campaign_limits limits = request->limits;
-    limits.hides_progress |= campaign.mode == PLAY_IN_TURN && !request->is_series;
+    limits.hides_progress |= campaign.mode == CAMPAIGN_SEQUENTIAL && !request->is_series;
 
-    campaign_play(&campaign, &limits);
+    campaign_execute(&campaign, &limits);
     results_add_campaign(results, &campaign);
     align_timelines(results);
     return reporter_close(&self.reporter);

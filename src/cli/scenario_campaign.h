@@ -27,14 +27,14 @@ struct scenario_request {
     int configuration_count; /* of each scenario; 0 without --with */
     uint64_t seed_count;
     bool is_series; /* the runs of a row are summed up, and none is narrated */
-    enum narration narration;
+    enum print_level print_level;
     struct campaign_limits limits;
     struct reporter_request output;
 };
 
-/* Returns how several runs of these rows can be parallel, or PLAY_IN_TURN if they cannot. */
+/* Returns how several runs of these rows can be parallel, or CAMPAIGN_SEQUENTIAL if they cannot. */
 enum campaign_mode scenario_campaign_mode(const struct scenario_row rows[], int count,
                                           bool is_series);
 
 /* Plays the runs and tells their results.  Returns the exit code. */
-int scenario_campaign_play(const struct scenario_request *request);
+int scenario_campaign_execute(const struct scenario_request *request);

@@ -36,7 +36,7 @@ const struct subcommand *subcommand_find(const char *name) {
     return *command;
 }
 
-struct line_text subcommand_typed(const struct subcommand *self) {
+struct line_text subcommand_invocation(const struct subcommand *self) {
     struct line_text typed;
     snprintf(typed.data, sizeof typed.data, "ringleader%s%s", self == &cmd_dashboard ? "" : " ",
              self->name);
@@ -48,7 +48,7 @@ const struct option_row *option_of_setting(enum setting setting) {
     if (options[setting].name == NULL) {
         const struct setting_info *row = setting_row(setting);
         options[setting] =
-            (struct option_row){ row->word,     row->argument, row->help,
+            (struct option_row){ row->name,     row->argument, row->help,
                                  TAKES_SETTING, row->letter,   .is_setting = !row->is_option,
                                  .min = setting };
         options[setting].is_repeatable = setting_is_repeatable(setting);
@@ -102,7 +102,8 @@ const struct option_row *subcommand_row(const struct subcommand *self, const cha
 const struct option_row *subcommand_option(const struct subcommand *self, const char *word) {
     const struct option_row *rows[OPTIONS_MAX];
     for (int i = 0, count = subcommand_options(self, rows); i < count; i++) {
-        if (!rows[i]->is_setting && text_starts(word, "--") && text_equal(word + 2, rows[i]->name))
+        if (!rows[i]->is_setting && text_starts_with(word, "--") &&
+            text_equal(word + 2, rows[i]->name))
             return rows[i];
         if (rows[i]->letter != '\0' && text_equal(word, (char[]){ '-', rows[i]->letter, '\0' }))
             return rows[i];
@@ -128,20 +129,20 @@ static struct waiting_style progress_style(void) {
 
     int64_t us;
     if (after != NULL && text_parse_duration(after, strlen(after), &us))
-        style.after_us = us > 0 ? us : TIME_NEVER;
+        style.delay_us = us > 0 ? us : TIME_NEVER;
     return style;
 }
 
 int subcommand_run(const struct options *options) {
     const struct subcommand *command = subcommand_find(options->command);
-    int code = EXIT_HOLDS;
+    int code = EXIT_PASS;
 
     /* The hint is only for a person who is waiting, and must not be printed across the
      * dashboard. */
     if (isatty(STDERR_FILENO) && command != &cmd_dashboard && command != &cmd_course)
-        programs_launcher.slow_init = advise_to_flush;
+        programs_launcher.on_slow_init = advise_to_flush;
 
-    waiting_start_telling(progress_style());
+    waiting_enable(progress_style());
     if (options_has(options, "help"))
         code = help_show(command);
     else if (options_has(options, "version"))
@@ -149,14 +150,14 @@ int subcommand_run(const struct options *options) {
     else
         code = command->main(options);
 
-    waiting_stop_telling();
+    waiting_disable();
     return output_end(code);
 }
 
 struct line_text subcommand_suggest(const struct subcommand *self, const char *word) {
-    const char *words[100], *help;
+    const char *choices[100], *help;
     int count = 0;
-    while (count < 100 && self->operand_word(count, &words[count], &help))
+    while (count < 100 && self->operand_choice(count, &choices[count], &help))
         count++;
-    return did_you_mean(word, words, count);
+    return did_you_mean(word, choices, count);
 }

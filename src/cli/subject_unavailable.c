@@ -15,19 +15,19 @@
 #include "runtime/session/setup.h"
 #include "runtime/session/subject_session.h"
 
-enum files { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
+enum file_class { FILES_NONE, FILES_PLAIN, FILES_ADAPTER };
 
 /* Does the head of this file say that it is no node program (assets/manual/embedded.md)? */
 static bool is_adapter(const char *path) {
     char head[2048] = "\n";
     size_t length;
-    return setup_read(path, head + 1, sizeof head - 2, &length) == EXIT_HOLDS &&
+    return setup_read(path, head + 1, sizeof head - 2, &length) == EXIT_PASS &&
            strstr(head, "\n# system:") != NULL;
 }
 
 /* Returns what kind of files the words of a command name. */
-static enum files files_of(const char *command) {
-    enum files found = FILES_NONE;
+static enum file_class classify_files(const char *command) {
+    enum file_class found = FILES_NONE;
     for (const char *at = command; *at != '\0'; at += strspn(at, " ")) {
         const size_t length = strcspn(at, " ");
         struct text word = text_local(PATH_MAX);
@@ -47,39 +47,42 @@ static enum files files_of(const char *command) {
 
 /* The user's node program is a file, or an interpreter gets one.  A bare name
  * may be in the catalog of another subject. */
-static bool is_meant(const struct settings *settings) {
+static bool matches(const struct settings *settings) {
     const char *command = settings->programs.command;
-    if (!settings_have_command(settings) || gallery_find(command) != NULL)
+    if (!settings_have_command(settings) || example_program_find(command) != NULL)
         return false;
 
-    const enum files files = files_of(command);
-    if (files != FILES_NONE)
-        return files == FILES_ADAPTER;
+    const enum file_class file_class = classify_files(command);
+    if (file_class != FILES_NONE)
+        return file_class == FILES_ADAPTER;
 
     return command[strcspn(command, " /")] != '/';
 }
 
-static void refuse_command(struct run_draft *draft) {
+static void reject_command(struct run_draft *draft) {
     const char *command = draft->settings.programs.command;
-    const char *why = files_of(command) == FILES_ADAPTER
-                          ? "needs the whole program: run `make`"
-                          : "may need the whole program: run `make`, or give a node program's path";
-    diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0, text_temp("`%.100s` %s", command, why));
+    const char *reason =
+        classify_files(command) == FILES_ADAPTER
+            ? "needs the whole program: run `make`"
+            : "may need the whole program: run `make`, or give a node program's path";
+    diagnostics_add(draft->diagnostics, EXIT_USAGE, 0, 0,
+                    text_temp("`%.100s` %s", command, reason));
 }
 
 static bool wrote_header(const struct trace_header *header) {
     return header->has_unknown_fields;
 }
 
-static const char *refuse_header(const struct trace_header *header) {
+static const char *reject_header(const struct trace_header *header) {
     (void)header;
     return "this trace needs the whole program: run `make`";
 }
 
-static const struct subject_session session = { .is_meant = is_meant, .complete = refuse_command };
-static const struct subject_trace trace = { .wrote_header = wrote_header,
-                                            .check_header = refuse_header };
+static const struct subject_session session = { .matches = matches,
+                                                .apply_defaults = reject_command };
+static const struct subject_trace trace = { .matches_header = wrote_header,
+                                            .check_header = reject_header };
 
-const struct subject subject_left_out = { .name = "left out",
-                                          .session = &session,
-                                          .trace = &trace };
+const struct subject subject_unavailable = { .name = "left out",
+                                             .session = &session,
+                                             .trace = &trace };

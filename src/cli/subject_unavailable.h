@@ -4,4 +4,4 @@
 
 #include "core/trace/subject.h"
 
-extern const struct subject subject_left_out;
+extern const struct subject subject_unavailable;

@@ -16,12 +16,12 @@
 
 /* Adds the names of some nodes, and marks the leader: "A (the leader) and C". */
 static void add_nodes(struct node_set nodes, struct node_set leader, struct text *out) {
-    int done = 0;
+    int index = 0;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (!set_has(nodes, node))
             continue;
 
-        text_add_separator(out, done++, set_count(nodes), " and ");
+        text_add_separator(out, index++, set_count(nodes), " and ");
         text_addf(out, "%s%s", node_name(node), set_has(leader, node) ? " (the leader)" : "");
     }
 }
@@ -66,9 +66,9 @@ void caption_add_links(const struct command *command, struct node_set leader, st
 static void explain_links(const struct command *command, struct node_set leader, struct text *out) {
     caption_add_links(command, leader, out);
 
-    const char *fate = command->kind == COMMAND_LOSS        ? "dropped"
-                       : command->kind == COMMAND_DUPLICATE ? "delivered twice"
-                                                            : "delivered out of order";
+    const char *outcome = command->kind == COMMAND_LOSS        ? "dropped"
+                          : command->kind == COMMAND_DUPLICATE ? "delivered twice"
+                                                               : "delivered out of order";
     if (command->kind == COMMAND_HEAL)
         text_add(out, ", messages got through again");
     else if (command->kind == COMMAND_CUT)
@@ -81,7 +81,7 @@ static void explain_links(const struct command *command, struct node_set leader,
         text_addf(out, ", messages took %s longer", short_time(command->delay_us).data);
     else
         text_addf(out, ", %s of the messages were %s",
-                  short_decimal(command->ppm, PPM_PER_ONE / 100).data, fate);
+                  short_decimal(command->ppm, PPM_PER_ONE / 100).data, outcome);
 }
 
 static const char *effect_on_disk(const struct command *command) {
@@ -98,8 +98,8 @@ static const char *effect_on_disk(const struct command *command) {
 static const char *effect_on_nodes(const struct command *command) {
     switch (command->kind) {
     case COMMAND_KILL:
-        return command->mid_answer ? "lost power in the middle of the next answer"
-                                   : "stopped at once, as in a power loss";
+        return command->mid_response ? "lost power in the middle of the next answer"
+                                     : "stopped at once, as in a power loss";
     case COMMAND_CRASH:
         return "crashed, as with `kill -9` of all processes";
     case COMMAND_WIPE:
@@ -140,54 +140,55 @@ static const char *effect_on_nodes(const struct command *command) {
 }
 
 static bool is_for_all(const struct command *command, const struct trace_header *header) {
-    return command_info_of(command)->shape == SHAPE_WHO &&
-           set_equal(command->who, set_all(header->elect.nodes));
+    return command_info_of(command)->shape == SHAPE_NODES &&
+           set_equal(command->nodes, set_all(header->elect.nodes));
 }
 
-void caption_name_command(const struct command *command, const struct trace_header *header,
-                          struct text *out) {
-    if (is_for_all(command, header) && !command_is_midway(command))
+void caption_add_command_name(const struct command *command, const struct trace_header *header,
+                              struct text *out) {
+    if (is_for_all(command, header) && !command_is_deferred(command))
         text_addf(out, "%s all", command_word(command));
     else
         command_describe(command, out);
 }
 
-void caption_command(const struct command *command, const struct record_scene *scene,
-                     const struct trace_header *header, struct text *out) {
-    const struct node_set leader = scene->leader, emptied = set_and(scene->affected, scene->wiped);
+void caption_describe_command(const struct command *command, const struct command_context *context,
+                              const struct trace_header *header, struct text *out) {
+    const struct node_set leader = context->leader,
+                          emptied = set_intersect(context->affected, context->wiped);
     const struct subject_report *report = subject_report_of(header->subject);
     if (command->kind == COMMAND_NOTE)
         return;
 
-    if (command->kind == COMMAND_OWN && report->caption == NULL) {
-        text_add(out, command->own_info->help);
-    } else if (command->kind == COMMAND_OWN) {
-        report->caption(command, scene, out);
+    if (command->kind == COMMAND_CUSTOM && report->caption == NULL) {
+        text_add(out, command->custom_info->help);
+    } else if (command->kind == COMMAND_CUSTOM) {
+        report->caption(command, context, out);
     } else if (command->kind == COMMAND_PARTITION) {
         explain_partition(command, leader, set_all(header->elect.nodes), out);
     } else if (command_affects_links(command)) {
         explain_links(command, leader, out);
     } else if (command->kind == COMMAND_REVIVE && !set_is_empty(emptied)) {
-        add_nodes(scene->affected, leader, out);
+        add_nodes(context->affected, leader, out);
         text_add(out, " started again");
-        if (!set_equal(emptied, scene->affected))
+        if (!set_equal(emptied, context->affected))
             text_addf(out, ", %s", short_names(emptied).data);
         text_add(out, " with an empty disk");
     } else if (command->kind == COMMAND_REVIVE && is_for_all(command, header)) {
         text_add(out, "Every node that was down started again, with the data on its disk");
     } else if (command->kind == COMMAND_RESUME && is_for_all(command, header)) {
         text_add(out, "Every node that was paused continued");
-    } else if (set_is_empty(scene->affected) && !set_is_empty(scene->in_part)) {
+    } else if (set_is_empty(context->affected) && !set_is_empty(context->partly_affected)) {
         text_addf(out, "This was for %s of %s", phrases_of(header).node_part,
-                  short_names(scene->in_part).data);
+                  short_names(context->partly_affected).data);
     } else if (command->kind == COMMAND_DISK && command->delay_us > 0) {
         const char *effect =
             text_temp("had to wait %s for each sync to disk", short_time(command->delay_us).data);
-        caption_add_effect(scene->affected, leader, effect, out);
+        caption_add_effect(context->affected, leader, effect, out);
     } else {
-        caption_add_effect(scene->affected, leader, effect_on_nodes(command), out);
+        caption_add_effect(context->affected, leader, effect_on_nodes(command), out);
         if (command->kind == COMMAND_ISOLATE &&
-            set_is_empty(set_minus(command->who, scene->running)))
+            set_is_empty(set_minus(command->nodes, context->running)))
             text_add(out, ", but kept running");
     }
 

@@ -5,26 +5,26 @@
 #include "core/base/text.h"
 #include "core/scenario/setting.h"
 
-static bool is_left_out(const struct option_given *given, const struct line_changes *changes) {
+static bool is_omitted(const struct parsed_option *option, const struct command_line_edits *edits) {
     static const char *const always[] = { "report", "trace",   "keep", "format", "force",
                                           "quiet",  "verbose", "jobs", "shard",  "headless" };
 
     for (size_t i = 0; i < COUNT_OF(always); i++) {
-        if (text_equal(given->name, always[i]))
+        if (text_equal(option->name, always[i]))
             return true;
     }
 
-    for (int i = 0; i < LINE_CHANGES_MAX && changes->without[i] != NULL; i++) {
-        if (text_equal(given->name, changes->without[i]))
+    for (int i = 0; i < COMMAND_LINE_EDITS_MAX && edits->without[i] != NULL; i++) {
+        if (text_equal(option->name, edits->without[i]))
             return true;
     }
 
-    for (int i = 0; i < LINE_CHANGES_MAX; i++) {
-        if (changes->with[i].name != NULL && text_equal(given->name, changes->with[i].name))
+    for (int i = 0; i < COMMAND_LINE_EDITS_MAX; i++) {
+        if (edits->with[i].name != NULL && text_equal(option->name, edits->with[i].name))
             return true;
     }
 
-    return (given->needs & changes->unmet_needs) != 0;
+    return (option->needs & edits->unmet_needs) != 0;
 }
 
 static void add_word(const char *word, struct text *out) {
@@ -52,33 +52,33 @@ static void add_program(char *const *word, struct text *out) {
         add_word(*word, out);
 }
 
-void command_line_repeat(const struct command_line *self, const struct line_changes *changes,
+void command_line_format(const struct command_line *self, const struct command_line_edits *edits,
                          struct text *out) {
     text_addf(out, "ringleader %s", self->command);
 
-    for (int i = 0; i < self->given_count; i++) {
-        const struct option_given *given = &self->given[i];
-        if (!is_left_out(given, changes))
-            add_option(given->name, given->has_text ? given->text : NULL, given->is_setting, out);
-    }
-    if (changes->options != NULL)
-        settings_print_options(changes->options, out);
-    for (int i = 0; i < LINE_CHANGES_MAX; i++) {
-        if (changes->with[i].name != NULL)
-            add_option(changes->with[i].name, changes->with[i].text, changes->with[i].is_setting,
+    for (int i = 0; i < self->option_count; i++) {
+        const struct parsed_option *option = &self->options[i];
+        if (!is_omitted(option, edits))
+            add_option(option->name, option->has_text ? option->text : NULL, option->is_setting,
                        out);
     }
+    if (edits->options != NULL)
+        settings_print_options(edits->options, out);
+    for (int i = 0; i < COMMAND_LINE_EDITS_MAX; i++) {
+        if (edits->with[i].name != NULL)
+            add_option(edits->with[i].name, edits->with[i].text, edits->with[i].is_setting, out);
+    }
 
-    if (changes->operand != NULL)
-        add_operand(changes->operand, out);
-    for (int i = 0; changes->operand == NULL && i < self->operand_count; i++)
+    if (edits->operand != NULL)
+        add_operand(edits->operand, out);
+    for (int i = 0; edits->operand == NULL && i < self->operand_count; i++)
         add_operand(self->operands[i], out);
     if (self->program != NULL)
         add_program(self->program, out);
-    else if (changes->program != NULL && settings_have_command(changes->program))
-        text_addf(out, " -- %s", changes->program->programs.command);
+    else if (edits->program != NULL && settings_have_command(edits->program))
+        text_addf(out, " -- %s", edits->program->programs.command);
 
     /* Half of a command would repeat something else. */
-    if (out->cut)
-        *out = text_in(out->data, out->bytes);
+    if (out->truncated)
+        *out = text_init(out->data, out->capacity);
 }

@@ -34,7 +34,7 @@ static struct block_column column_of(const struct block *table, int cell) {
     if (heading[0] == '>')
         return (struct block_column){ cell, COLUMN_NUMBER, heading + 1 };
     if (heading[0] == '~')
-        return (struct block_column){ cell, COLUMN_ASIDE, heading + 1 };
+        return (struct block_column){ cell, COLUMN_NOTE, heading + 1 };
     return (struct block_column){ cell, COLUMN_TEXT, heading };
 }
 
@@ -62,7 +62,7 @@ void document_add_text(struct document *self, enum block_kind kind, enum tone to
     const size_t bytes = strlen(text) + 1;
     struct block *block = calloc(1, sizeof *block + bytes);
     if (block == NULL) {
-        self->lacks_memory = true;
+        self->is_out_of_memory = true;
         return;
     }
 
@@ -93,8 +93,8 @@ void document_add(struct document *self, enum block_kind kind, const char *forma
     va_end(arguments);
 }
 
-void document_add_toned(struct document *self, enum block_kind kind, enum tone tone,
-                        const char *format, ...) {
+void document_add_with_tone(struct document *self, enum block_kind kind, enum tone tone,
+                            const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
     add_formatted(self, kind, tone, format, arguments);
@@ -103,8 +103,8 @@ void document_add_toned(struct document *self, enum block_kind kind, enum tone t
 
 static void add_timeline(struct document *self, struct timeline_window window) {
     document_add_text(self, BLOCK_TIMELINE, TONE_PLAIN, "");
-    self->lacks_memory |= window.timeline->lacks_memory;
-    if (!self->lacks_memory)
+    self->is_out_of_memory |= window.timeline->is_out_of_memory;
+    if (!self->is_out_of_memory)
         self->last->window = window;
 }
 

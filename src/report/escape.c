@@ -34,13 +34,13 @@ static size_t quoted_word_bytes(const char *line, const char *at) {
 
 void escape_html_sentence(FILE *out, const char *string) {
     for (const char *at = string; *at != '\0';) {
-        struct text character = text_local(VISIBLE_BYTES);
+        struct text character = text_local(ESCAPED_CHAR_BYTES);
         const size_t quoted = quoted_word_bytes(string, at);
         if (quoted > 0) {
             print(out, "<code>%.*s</code>", (int)quoted - 2, at + 1);
             at += quoted;
         } else {
-            at += text_add_visible(&character, at);
+            at += text_add_escaped_char(&character, at);
             escape_html(out, character.data);
         }
     }
@@ -50,7 +50,7 @@ void escape_html_sentence(FILE *out, const char *string) {
  * make a list or a heading, and some only in an address, which would become a link. */
 static bool is_markup(const char *line, const char *at) {
     const size_t before = (size_t)(at - line);
-    if (strchr("\\`*_[]<>|~&#$", *at) != NULL || text_starts(at, "://"))
+    if (strchr("\\`*_[]<>|~&#$", *at) != NULL || text_starts_with(at, "://"))
         return true;
     if (*at == '.' && before >= 3 && text_find(at - 3, 3, "www") == 0)
         return true;

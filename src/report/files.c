@@ -29,7 +29,7 @@ bool document_format_of(const char *path, enum document_format *out) {
 }
 
 bool document_write(const struct document *document, enum document_format format, FILE *out) {
-    if (document->lacks_memory)
+    if (document->is_out_of_memory)
         return false;
     if (format == DOCUMENT_MARKDOWN)
         return markdown_write(out, document);
@@ -56,12 +56,12 @@ static enum err check_file(struct overwrite_policy policy, const char *path,
                             path);
     /* output_check() cannot see this, since the trace does not exist yet. */
     if (policy.trace != NULL && text_equal(policy.trace, path))
-        return output_refuse(path, ERR_USAGE, "--trace names the same file", info);
+        return output_error(path, ERR_USAGE, "--trace names the same file", info);
 
     /* Appending destroys nothing, so the summary may be a file of any kind. */
     policy.force |= output_is_step_summary(path);
     const enum err err = output_check(policy, path, output_kind_of(format), info);
-    return err != ERR_NONE ? err : output_try(path, info);
+    return err != ERR_NONE ? err : output_check_writable(path, info);
 }
 
 /* Opens the summary of a step at its end.  On NULL, *info says why not. */
@@ -69,7 +69,7 @@ static FILE *open_step_summary(const char *path, struct err_info *info) {
     struct stat status;
     FILE *file = fopen(path, "ae");
     if (file == NULL)
-        output_refuse(path, ERR_WRITE, strerror(errno), info);
+        output_error(path, ERR_WRITE, strerror(errno), info);
     else if (fstat(fileno(file), &status) == 0 && status.st_size > 0)
         fputs("\n\n", file); /* which ends a paragraph or a table of somebody else */
     return file;
@@ -83,8 +83,8 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
         (void)document_format_of(path, &format);
 
     /* An earlier report is better than none, so it is not replaced in vain. */
-    if (document->lacks_memory)
-        return output_refuse(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+    if (document->is_out_of_memory)
+        return output_error(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
 
     FILE *file = appends ? open_step_summary(path, info)
                          : output_open(policy, path, output_kind_of(format), info);
@@ -93,7 +93,7 @@ enum err report_file_write(struct overwrite_policy policy, const char *path,
 
     const bool has_memory = document_write(document, format, file);
     const enum err err = output_close(file, path, info);
-    return has_memory ? err : output_refuse(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+    return has_memory ? err : output_error(path, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
 }
 
 int report_files_check(const struct report_request *request) {
@@ -107,7 +107,7 @@ int report_files_check(const struct report_request *request) {
 }
 
 int report_files_write(const struct report_request *request, const struct document *document) {
-    int code = EXIT_HOLDS;
+    int code = EXIT_PASS;
     fflush(stdout); /* so that the line about a report comes after the results */
 
     for (int i = 0; i < request->path_count; i++) {

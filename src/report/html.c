@@ -14,7 +14,7 @@
 
 static const char *const tone_styles[] = { [TONE_PLAIN] = "plain",
                                            [TONE_GOOD] = "good",
-                                           [TONE_OPEN] = "open",
+                                           [TONE_WARNING] = "open",
                                            [TONE_BAD] = "bad",
                                            [TONE_STRONG] = "strong" };
 
@@ -29,14 +29,14 @@ static void put_code(FILE *out, const char *lines) {
     fputs("<pre>", out);
     while (*lines != '\0') {
         /* escape_html() would make a newline visible, so it gets the text between them. */
-        struct text character = text_local(VISIBLE_BYTES);
+        struct text character = text_local(ESCAPED_CHAR_BYTES);
         if (*lines == '\n') {
             fputc('\n', out);
             lines++;
             continue;
         }
 
-        lines += text_add_visible(&character, lines);
+        lines += text_add_escaped_char(&character, lines);
         escape_html(out, character.data);
     }
 
@@ -46,7 +46,7 @@ static void put_code(FILE *out, const char *lines) {
 static void put_cell(FILE *out, const char *element, enum column_style style, const char *text) {
     static const char *const attributes[] = { [COLUMN_TEXT] = "",
                                               [COLUMN_NUMBER] = " class=\"number\"",
-                                              [COLUMN_ASIDE] = " class=\"aside\"" };
+                                              [COLUMN_NOTE] = " class=\"aside\"" };
     print(out, "<%s%s>", element, attributes[style]);
     escape_html(out, text);
     print(out, "</%s>", element);
@@ -76,9 +76,9 @@ static const struct block *put_table(FILE *out, const struct block *head) {
 }
 
 /* Writes the numbers that follow each other as cards, and returns the block after them. */
-static const struct block *put_numbers(FILE *out, const struct block *block) {
+static const struct block *put_metrics(FILE *out, const struct block *block) {
     fputs("<dl class=\"numbers\">\n", out);
-    for (; block != NULL && block->kind == BLOCK_NUMBER; block = block->next) {
+    for (; block != NULL && block->kind == BLOCK_METRIC; block = block->next) {
         print(out, "<div class=\"%s\">", tone_styles[block->tone]);
         put_between(out, "<dt>", block->cell[0], "</dt>");
         put_between(out, "<dd class=\"value\">", block->cell[1], "</dd>");
@@ -124,8 +124,8 @@ static const struct block *put_block(FILE *out, const struct block *block) {
         escape_html_sentence(out, block->cell[1]);
         fputs("</p>\n", out);
         break;
-    case BLOCK_NUMBER:
-        return put_numbers(out, block);
+    case BLOCK_METRIC:
+        return put_metrics(out, block);
     case BLOCK_HEADING:
         put_between(out, "<h2>", block->text, "</h2>\n");
         break;
@@ -136,7 +136,7 @@ static const struct block *put_block(FILE *out, const struct block *block) {
         put_between(out, block->tone == TONE_STRONG ? "<p class=\"strong\">" : "<p>", block->text,
                     "</p>\n");
         break;
-    case BLOCK_REMARK:
+    case BLOCK_NOTE:
         put_between(out, "<p class=\"remark\">", block->text, "</p>\n");
         break;
     case BLOCK_ITEM:

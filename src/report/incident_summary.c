@@ -19,78 +19,78 @@
 enum { CONTEXT_MAX = 32 };
 
 /* Drops the oldest step, except for the faults that may explain a failure yet to come. */
-static void drop_oldest(struct told_story *self) {
+static void drop_oldest(struct incident_summary *self) {
     int at = 0;
-    while (at == steps_main_fault(self->step, self->count) ||
-           at == steps_last_fault(self->step, self->count))
+    while (at == incident_main_fault(self->steps, self->count) ||
+           at == incident_last_fault(self->steps, self->count))
         at++;
 
     self->count--;
-    self->left_out++;
-    memmove(&self->step[at], &self->step[at + 1],
-            (size_t)(self->count - at) * sizeof self->step[0]);
+    self->omitted_count++;
+    memmove(&self->steps[at], &self->steps[at + 1],
+            (size_t)(self->count - at) * sizeof self->steps[0]);
 }
 
-static void keep(struct story_teller *self, const struct story_step *step) {
-    struct told_story *all = &self->all;
+static void add_step(struct incident_collector *self, const struct incident_step *step) {
+    struct incident_summary *all = &self->all;
     if (self->out->count == 0 && !self->has_failed && all->count == CONTEXT_MAX)
         drop_oldest(all);
-    if (all->count == TOLD_STEPS_MAX) {
-        all->left_out++;
+    if (all->count == INCIDENT_SUMMARY_STEPS_MAX) {
+        all->omitted_count++;
         return;
     }
 
     /* A step that a full story has dropped arrives before the earlier ones of its incident. */
     int at = all->count++;
     for (; at > 0; at--) {
-        const struct story_step *before = &all->step[at - 1];
+        const struct incident_step *before = &all->steps[at - 1];
         if (before->t_us < step->t_us ||
-            (before->t_us == step->t_us && before->first <= step->first))
+            (before->t_us == step->t_us && before->first_event <= step->first_event))
             break;
-        all->step[at] = *before;
+        all->steps[at] = *before;
     }
 
-    all->step[at] = *step;
+    all->steps[at] = *step;
 }
 
-static void on_dropped(struct story_sink *sink, const struct story_step *step) {
-    struct story_teller *self = (struct story_teller *)sink;
-    if (!story_step_has(step, IS_CONTEXT))
+static void on_dropped(struct incident_sink *sink, const struct incident_step *step) {
+    struct incident_collector *self = (struct incident_collector *)sink;
+    if (!incident_step_has(step, IS_CONTEXT))
         self->dropped++;
-    else if (self->all.count < TOLD_STEPS_MAX - STORY_STEPS_MAX)
-        keep(self, step);
+    else if (self->all.count < INCIDENT_SUMMARY_STEPS_MAX - INCIDENT_STEPS_MAX)
+        add_step(self, step);
     else
-        self->all.left_out++; /* the steps that its story keeps matter more */
+        self->all.omitted_count++; /* the steps that its story keeps matter more */
 }
 
-static bool has_cause(const struct story_step *steps, int count) {
+static bool has_cause(const struct incident_step *steps, int count) {
     for (int i = 0; i < count; i++) {
-        if (story_step_has(&steps[i], IS_CAUSE))
+        if (incident_step_has(&steps[i], IS_CAUSE))
             return true;
     }
 
     return false;
 }
 
-static void on_incident(struct story_sink *sink, const struct story_step *steps, int count) {
-    struct story_teller *self = (struct story_teller *)sink;
+static void on_incident(struct incident_sink *sink, const struct incident_step *steps, int count) {
+    struct incident_collector *self = (struct incident_collector *)sink;
 
     /* A failure without a cause of its own has come of the incident before it. */
     if (self->has_failed && !has_cause(steps, count)) {
         for (int i = 0; i < self->previous_count; i++)
-            keep(self, &self->previous[i]);
+            add_step(self, &self->previous[i]);
     }
 
     self->previous_count = 0;
     for (int i = 0; i < count; i++) {
-        if (self->has_failed || story_step_has(&steps[i], IS_CONTEXT))
-            keep(self, &steps[i]);
+        if (self->has_failed || incident_step_has(&steps[i], IS_CONTEXT))
+            add_step(self, &steps[i]);
         else
             self->previous[self->previous_count++] = steps[i];
     }
 
     if (self->has_failed) {
-        self->all.left_out += self->dropped;
+        self->all.omitted_count += self->dropped;
         *self->out = self->all;
     }
 
@@ -98,74 +98,74 @@ static void on_incident(struct story_sink *sink, const struct story_step *steps,
     self->dropped = 0;
 }
 
-void teller_init(struct story_teller *self, struct told_story *out) {
-    *self = (struct story_teller){ .sink = { on_dropped, on_incident }, .out = out };
-    story_init(&self->story);
-    self->story.sink = &self->sink;
+void incident_collector_init(struct incident_collector *self, struct incident_summary *out) {
+    *self = (struct incident_collector){ .sink = { on_dropped, on_incident }, .out = out };
+    incident_init(&self->incident);
+    self->incident.sink = &self->sink;
     out->count = 0;
-    out->left_out = 0;
+    out->omitted_count = 0;
 }
 
-void teller_event(struct story_teller *self, const struct state *before,
-                  const struct event *event) {
-    story_event(&self->story, before, event);
+void incident_collector_on_event(struct incident_collector *self, const struct state *before,
+                                 const struct event *event) {
+    incident_on_event(&self->incident, before, event);
 }
 
-void teller_failure(struct story_teller *self) {
+void incident_collector_on_failure(struct incident_collector *self) {
     self->has_failed = true;
 }
 
-void teller_end(struct story_teller *self, const struct state *state) {
-    if (!self->has_failed || self->story.count == 0)
+void incident_collector_end(struct incident_collector *self, const struct state *state) {
+    if (!self->has_failed || self->incident.count == 0)
         return;
 
-    story_time(&self->story, state, state->now_us);
-    on_incident(&self->sink, self->story.step, self->story.count);
+    incident_on_time(&self->incident, state, state->now_us);
+    on_incident(&self->sink, self->incident.steps, self->incident.count);
 }
 
-void told_step_line(const struct story_step *step, struct text *out) {
-    text_addf(out, "%10s  ", words_moment(step->t_us).data);
-    story_step_describe(step, STORY_WHOLE, out);
+void incident_step_add_line(const struct incident_step *step, struct text *out) {
+    text_addf(out, "%10s  ", compact_timestamp(step->t_us).data);
+    incident_step_describe(step, INCIDENT_FULL, out);
 }
 
-bool told_story_line(const struct told_story *self, int number, struct text *out) {
+bool incident_summary_line(const struct incident_summary *self, int number, struct text *out) {
     if (number < self->count) {
-        told_step_line(&self->step[number], out);
+        incident_step_add_line(&self->steps[number], out);
         return true;
     }
-    if (number > self->count || self->left_out == 0)
+    if (number > self->count || self->omitted_count == 0)
         return false;
 
     text_addf(out, "%12s(%" PRIu64 " step%s left out: see `ringleader explain -v TRACE`)", "",
-              self->left_out, self->left_out == 1 ? " is" : "s are");
+              self->omitted_count, self->omitted_count == 1 ? " is" : "s are");
     return true;
 }
 
-static void write_sentence(const struct story_step *step, const char *key, enum story_form form,
-                           struct writer *out) {
-    struct text words = text_local(STORY_SENTENCE_BYTES);
-    story_step_describe(step, form, &words);
-    writer_put(out, key, words.data);
+static void write_sentence(const struct incident_step *step, const char *key,
+                           enum incident_text_length length, struct writer *out) {
+    struct text sentence_text = text_local(INCIDENT_SENTENCE_BYTES);
+    incident_step_describe(step, length, &sentence_text);
+    writer_put(out, key, sentence_text.data);
 }
 
-void told_step_write(const struct story_step *step, struct writer *out) {
+void incident_step_write_json(const struct incident_step *step, struct writer *out) {
     writer_begin(out, NULL, '{');
     writer_put(out, "t_us", step->t_us);
-    writer_put(out, "claim", story_info_of(step)->claim);
+    writer_put(out, "claim", incident_step_info_of(step)->json_name);
     writer_begin(out, "nodes", '[');
-    for (uint8_t node = 0; node < step->nodes; node++) {
-        if (set_has(step->who, node))
+    for (uint8_t node = 0; node < step->node_count; node++) {
+        if (set_has(step->nodes, node))
             writer_put(out, NULL, node_name(node));
     }
 
     writer_end(out);
     writer_begin(out, "events", '[');
-    for (int i = 0; i < step->basis_count; i++)
-        writer_put(out, NULL, (int64_t)step->basis[i] + 1);
+    for (int i = 0; i < step->evidence_count; i++)
+        writer_put(out, NULL, (int64_t)step->evidence[i] + 1);
 
     writer_end(out);
-    write_sentence(step, "text", STORY_WHOLE, out);
-    write_sentence(step, "short", STORY_SHORT, out);
-    write_sentence(step, "brief", STORY_BRIEF, out);
+    write_sentence(step, "text", INCIDENT_FULL, out);
+    write_sentence(step, "short", INCIDENT_SHORT, out);
+    write_sentence(step, "brief", INCIDENT_BRIEF, out);
     writer_end(out);
 }

@@ -68,10 +68,11 @@ static const struct block *put_table(FILE *out, const struct block *head, int ro
             continue;
 
         /* A row stands out by the cell that names it, which in a log follows the time. */
-        const bool stands_out = row->tone == TONE_BAD || row->tone == TONE_STRONG;
+        const bool is_highlighted = row->tone == TONE_BAD || row->tone == TONE_STRONG;
         fputc('|', out);
         for (int i = 0; i < columns; i++)
-            put_cell(out, row->cell[column[i].cell], stands_out && i == (head->kind == BLOCK_LOG));
+            put_cell(out, row->cell[column[i].cell],
+                     is_highlighted && i == (head->kind == BLOCK_LOG));
         fputc('\n', out);
     }
 
@@ -79,9 +80,9 @@ static const struct block *put_table(FILE *out, const struct block *head, int ro
 }
 
 /* Writes the numbers that follow each other as a table, and returns the block after them. */
-static const struct block *put_numbers(FILE *out, const struct block *block) {
+static const struct block *put_metrics(FILE *out, const struct block *block) {
     fputs("| | Result | Definition |\n|---|--:|---|\n", out);
-    for (; block != NULL && block->kind == BLOCK_NUMBER; block = block->next) {
+    for (; block != NULL && block->kind == BLOCK_METRIC; block = block->next) {
         fputc('|', out);
         for (int i = 0; i < 3; i++)
             put_cell(out, block->cell[i], i == 1);
@@ -94,7 +95,7 @@ static const struct block *put_numbers(FILE *out, const struct block *block) {
 static void put_verdict(FILE *out, const struct block *block) {
     static const char *const signs[] = { [TONE_PLAIN] = "",
                                          [TONE_GOOD] = "✅ ",
-                                         [TONE_OPEN] = "⚠️ ",
+                                         [TONE_WARNING] = "⚠️ ",
                                          [TONE_BAD] = "❌ ",
                                          [TONE_STRONG] = "" };
     print(out, "> %s", signs[block->tone]);
@@ -114,8 +115,8 @@ static const struct block *put_block(FILE *out, const struct block *block,
     case BLOCK_RESULT:
         put_verdict(out, block);
         break;
-    case BLOCK_NUMBER:
-        return put_numbers(out, block);
+    case BLOCK_METRIC:
+        return put_metrics(out, block);
     case BLOCK_HEADING:
         put_between(out, "### ", block->text, "\n");
         break;
@@ -125,7 +126,7 @@ static const struct block *put_block(FILE *out, const struct block *block,
     case BLOCK_PARAGRAPH:
         put_between(out, "", block->text, "\n");
         break;
-    case BLOCK_REMARK:
+    case BLOCK_NOTE:
         put_between(out, "<sub>", block->text, "</sub>\n");
         break;
     case BLOCK_ITEM:
@@ -186,7 +187,7 @@ struct draft {
  * memory. */
 static bool write_draft(struct draft *draft, const struct document *document,
                         const struct detail *detail) {
-    enum { LAST_WORDS_BYTES = 200 };
+    enum { FOOTER_BYTES = 200 };
     FILE *out = open_memstream(&draft->text, &draft->bytes);
     if (out == NULL)
         return false;
@@ -203,7 +204,7 @@ static bool write_draft(struct draft *draft, const struct document *document,
         folds += (block->kind == BLOCK_FOLD) - (block->kind == BLOCK_FOLD_END);
         block = put_block(out, block, detail);
         fputc('\n', out);
-        if (folds == 0 && ftell(out) <= MARKDOWN_BYTES_MAX - LAST_WORDS_BYTES)
+        if (folds == 0 && ftell(out) <= MARKDOWN_BYTES_MAX - FOOTER_BYTES)
             draft->fit_bytes = (size_t)ftell(out);
     }
 

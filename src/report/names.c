@@ -12,26 +12,26 @@
 #include "core/trace/header.h"
 
 /* A printable name, indexed by character. */
-struct spelling {
+struct indexed_name {
     char text[NAME_BYTES];
     uint8_t at[NAME_BYTES]; /* the byte at which each character begins, and the last ends */
     int count;
 };
 
 /* How many characters are dropped from the beginning and the end of all names. */
-struct common {
+struct common_affixes {
     int head, tail;
 };
 
 /* Makes a printable copy of the name, "?" if it is empty, and finds where its characters begin. */
-static void spell(struct spelling *out, const char *name) {
-    struct text text = text_in(out->text, sizeof out->text);
+static void index_name(struct indexed_name *out, const char *name) {
+    struct text text = text_init(out->text, sizeof out->text);
     text_addf(&text, "%s", name[0] != '\0' ? name : "?");
     out->count = 0;
     size_t at = 0;
 
     /* The text is valid UTF-8 by now.  An offset fits into 8 bits, as NAME_BYTES is 64. */
-    for (; at < text.length; at += text_character(out->text + at, SIZE_MAX)) {
+    for (; at < text.length; at += text_char_length(out->text + at, SIZE_MAX)) {
         out->at[out->count++] = (uint8_t)at;
     }
 
@@ -39,8 +39,8 @@ static void spell(struct spelling *out, const char *name) {
 }
 
 /* Returns the code point of the name's character i. */
-static uint32_t letter(const struct spelling *name, int i) {
-    return text_code(name->text + name->at[i], (size_t)(name->at[i + 1] - name->at[i]));
+static uint32_t code_point_at(const struct indexed_name *name, int i) {
+    return text_decode_char(name->text + name->at[i], (size_t)(name->at[i + 1] - name->at[i]));
 }
 
 static bool is_separator(uint32_t code) {
@@ -48,14 +48,15 @@ static bool is_separator(uint32_t code) {
 }
 
 /* Returns how many characters all `count` names share at their beginning, or with from_end at
- * their end, leaving at least `kept` in each. */
-static int shared_length(const struct spelling *names, int count, bool from_end, int kept) {
+ * their end, leaving at least `min_remaining` in each. */
+static int shared_length(const struct indexed_name *names, int count, bool from_end,
+                         int min_remaining) {
     for (int same = 0;; same++) {
         for (int i = 0; i < count; i++) {
-            if (same + kept >= names[i].count)
+            if (same + min_remaining >= names[i].count)
                 return same;
-            if (letter(&names[i], from_end ? names[i].count - 1 - same : same) !=
-                letter(&names[0], from_end ? names[0].count - 1 - same : same))
+            if (code_point_at(&names[i], from_end ? names[i].count - 1 - same : same) !=
+                code_point_at(&names[0], from_end ? names[0].count - 1 - same : same))
                 return same;
         }
     }
@@ -63,37 +64,39 @@ static int shared_length(const struct spelling *names, int count, bool from_end,
 
 /* Decides how much of what all names share is dropped to fit them into `cols` columns.  It drops
  * a whole suffix first (".example", ":6379"), then as much of the prefix as is needed. */
-static struct common common_of(const struct spelling *names, int count, int cols) {
-    struct common common = { 0, 0 };
+static struct common_affixes find_common_affixes(const struct indexed_name *names, int count,
+                                                 int cols) {
+    struct common_affixes common_affixes = { 0, 0 };
     int longest = 0;
     for (int i = 0; i < count; i++)
         longest = names[i].count > longest ? names[i].count : longest;
     if (longest <= cols || count < 2)
-        return common;
+        return common_affixes;
 
     /* The suffix must begin with a separator, so that no word is cut in two. */
-    common.tail = shared_length(names, count, true, 1);
-    while (common.tail > 0 && !is_separator(letter(names, names->count - common.tail)))
-        common.tail--;
-    if (longest - common.tail <= cols)
-        return common;
+    common_affixes.tail = shared_length(names, count, true, 1);
+    while (common_affixes.tail > 0 &&
+           !is_separator(code_point_at(names, names->count - common_affixes.tail)))
+        common_affixes.tail--;
+    if (longest - common_affixes.tail <= cols)
+        return common_affixes;
 
     /* Dropping a prefix costs one column for "…".  If possible, it ends with a separator. */
-    const int most = shared_length(names, count, false, common.tail + 1);
-    common.head = longest - common.tail - cols + 1;
-    for (int head = common.head; head <= most; head++) {
-        if (is_separator(letter(names, head - 1)))
-            return (struct common){ head, common.tail };
+    const int most = shared_length(names, count, false, common_affixes.tail + 1);
+    common_affixes.head = longest - common_affixes.tail - cols + 1;
+    for (int head = common_affixes.head; head <= most; head++) {
+        if (is_separator(code_point_at(names, head - 1)))
+            return (struct common_affixes){ head, common_affixes.tail };
     }
 
     /* Too little is shared: drop all of that, unless "…" would only replace one character. */
-    if (common.head > most)
-        common.head = most > 1 ? most : 0;
-    return common;
+    if (common_affixes.head > most)
+        common_affixes.head = most > 1 ? most : 0;
+    return common_affixes;
 }
 
 /* Appends the characters of the name from `from` up to, but not including, `to`. */
-static void add_part(struct text *out, const struct spelling *name, int from, int to) {
+static void add_part(struct text *out, const struct indexed_name *name, int from, int to) {
     text_add_n(out, name->text + name->at[from], (size_t)(name->at[to] - name->at[from]));
 }
 
@@ -103,22 +106,23 @@ enum abbreviation { KEEP_BEGINNING, KEEP_END, KEEP_BOTH, NUMBERED };
 /* Writes the name in at most `cols` columns, without the common parts.  If it is still too long,
  * `style` says which part is kept, with "…" for the rest.  NUMBERED writes its beginning and
  * "#3", with the last digit of `number`. */
-static void abbreviate(struct text *out, const struct spelling *name, struct common common,
-                       int cols, enum abbreviation style, int number) {
+static void abbreviate(struct text *out, const struct indexed_name *name,
+                       struct common_affixes common_affixes, int cols, enum abbreviation style,
+                       int number) {
     /* `space` is what the "…" for a dropped prefix leaves of the columns. */
-    const int end = name->count - common.tail, space = cols - (common.head > 0);
+    const int end = name->count - common_affixes.tail, space = cols - (common_affixes.head > 0);
     if (style == NUMBERED) {
         /* Two columns go to "#3".  With at most 10 nodes, the last digits all differ. */
         add_part(out, name, 0, name->count < cols - 2 ? name->count : cols - 2);
         text_addf(out, "#%d", number % 10);
-    } else if (end - common.head <= space) {
-        if (common.head > 0)
+    } else if (end - common_affixes.head <= space) {
+        if (common_affixes.head > 0)
             text_add(out, "…");
-        add_part(out, name, common.head, end);
+        add_part(out, name, common_affixes.head, end);
     } else if (style == KEEP_BEGINNING) {
-        if (common.head > 0)
+        if (common_affixes.head > 0)
             text_add(out, "…");
-        add_part(out, name, common.head, common.head + space - 1);
+        add_part(out, name, common_affixes.head, common_affixes.head + space - 1);
         text_add(out, "…");
     } else {
         /* KEEP_END and KEEP_BOTH: the `first` characters of the whole name, "…", and as much of
@@ -134,7 +138,7 @@ static void abbreviate(struct text *out, const struct spelling *name, struct com
 static bool are_distinct(const struct names *self, int count) {
     for (int one = 0; one < count; one++) {
         for (int other = 0; other < one; other++) {
-            if (text_equal(self->of[one], self->of[other]))
+            if (text_equal(self->name[one], self->name[other]))
                 return false;
         }
     }
@@ -142,24 +146,24 @@ static bool are_distinct(const struct names *self, int count) {
     return true;
 }
 
-void names_fit(struct names *out, const struct names *whole, int cols) {
-    struct spelling names[NODES_MAX];
-    const int count = whole->count;
+void names_fit(struct names *out, const struct names *full, int cols) {
+    struct indexed_name names[NODES_MAX];
+    const int count = full->count;
     REQUIRE(count >= 1);
 
     /* NAME_COLS_MIN is 3: one character and "#3". */
     if (cols < NAME_COLS_MIN)
         cols = NAME_COLS_MIN;
-    *out = (struct names){ .count = whole->count };
+    *out = (struct names){ .count = full->count };
     for (int i = 0; i < count; i++)
-        spell(&names[i], whole->of[i]);
+        index_name(&names[i], full->name[i]);
 
-    const struct common common = common_of(names, count, cols);
+    const struct common_affixes common_affixes = find_common_affixes(names, count, cols);
     for (enum abbreviation style = KEEP_BEGINNING; style <= NUMBERED; style++) {
         for (int i = 0; i < count; i++) {
-            struct text text = text_in(out->of[i], sizeof out->of[i]);
-            abbreviate(&text, &names[i], common, style == NUMBERED && cols > 12 ? 12 : cols, style,
-                       i + 1);
+            struct text text = text_init(out->name[i], sizeof out->name[i]);
+            abbreviate(&text, &names[i], common_affixes, style == NUMBERED && cols > 12 ? 12 : cols,
+                       style, i + 1);
         }
         if (are_distinct(out, count))
             return;
@@ -169,8 +173,8 @@ void names_fit(struct names *out, const struct names *whole, int cols) {
 int names_cols(const struct names *self) {
     int most = 0;
     for (int i = 0; i < NODES_MAX; i++) {
-        if (text_columns(self->of[i]) > most)
-            most = text_columns(self->of[i]);
+        if (text_columns(self->name[i]) > most)
+            most = text_columns(self->name[i]);
     }
     return most;
 }

@@ -16,7 +16,7 @@
 #include "core/trace/summary.h"
 #include "report/subject_report.h"
 
-static const struct report_phrases usual = {
+static const struct report_phrases defaults = {
     .definition = {
         [SUMMARY_FAILOVER] =
             "The longest time from a fault that struck the leader until another node led.",
@@ -25,7 +25,7 @@ static const struct report_phrases usual = {
         [SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes could both act as the leader.",
         [SUMMARY_LOST_WRITES] = "Acknowledged writes that are missing later.",
     },
-    .harmless_claims = "At most one of them could commit, so that is no split brain.",
+    .harmless_overlap = "At most one of them could commit, so that is no split brain.",
     .setting = {
         [SETTING_NODES] = "The size of the cluster. Its nodes are called A, B and so on.",
         [SETTING_SEED] = "All random choices of the test bench follow from this number.",
@@ -66,7 +66,7 @@ void phrases_describe_nodes(const struct trace_header *header, const char *name,
     }
 }
 
-static const char *usual_name(const struct trace_header *header) {
+static const char *default_name(const struct trace_header *header) {
     return header->programs.command[0] != '\0' ? header->programs.command : "the built-in election";
 }
 
@@ -79,10 +79,10 @@ static const char *explain_quorum(enum quorum_policy policy) {
 
 struct report_phrases phrases_of(const struct trace_header *header) {
     const struct subject_report *report = subject_report_of(header->subject);
-    struct report_phrases self = usual;
-    struct text about = text_in(self.about, sizeof self.about);
-    text_copy(self.name, sizeof self.name, usual_name(header));
-    phrases_describe_nodes(header, self.name, &about);
+    struct report_phrases self = defaults;
+    struct text description = text_init(self.description, sizeof self.description);
+    text_copy(self.name, sizeof self.name, default_name(header));
+    phrases_describe_nodes(header, self.name, &description);
 
     if (programs_have_many_leaders(&header->programs)) {
         self.definition[SUMMARY_FAILOVER] =
@@ -98,14 +98,14 @@ struct report_phrases phrases_of(const struct trace_header *header) {
     if (!header->subject->has_known_rules)
         self.setting[SETTING_RING] = NULL;
 
-    if (report->rephrase != NULL)
-        report->rephrase(header, &self);
+    if (report->customize_phrases != NULL)
+        report->customize_phrases(header, &self);
     return self;
 }
 
 void phrases_add_broken_rules(const struct trace_header *header, struct text *out) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(header->elect.broken, rule))
+        if (rule_is_broken(header->elect.broken, rule))
             text_addf(out, ", with the rule %s switched off", rule_table[rule].name);
     }
 }

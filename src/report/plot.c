@@ -17,10 +17,10 @@
 #define US_PER_MINUTE (60 * US_PER_S)
 #define US_PER_HOUR (60 * US_PER_MINUTE)
 
-static const struct lane_look usual_looks[LANE_STATE_COUNT] = {
+static const struct lane_style default_styles[LANE_STATE_COUNT] = {
     [LANE_NONE] = { "none", " ", "", BAR_FULL },
     [LANE_LEADER] = { "leader", "█", "leader", BAR_FULL },
-    [LANE_POWERLESS] = { "powerless", "▒", "claims to lead, but cannot act", BAR_FULL },
+    [LANE_STALE_LEADER] = { "powerless", "▒", "claims to lead, but cannot act", BAR_FULL },
     [LANE_CANDIDATE] = { "candidate", "c", "candidate", BAR_MEDIUM },
     [LANE_PRE_CANDIDATE] = { "pre-candidate", "p", "pre-candidate", BAR_MEDIUM },
     [LANE_FOLLOWER] = { "follower", "─", "follower", BAR_LOW },
@@ -50,11 +50,11 @@ static bool has_wall_clock(const struct plot *self) {
 /* Does the lane show anything within the window? */
 static bool is_used(struct timeline_window window, int lane) {
     int count;
-    const struct lane_stretch *stretch = timeline_stretches(window.timeline, lane, &count);
+    const struct lane_interval *interval = timeline_intervals(window.timeline, lane, &count);
 
-    for (int i = 0; i < count && stretch[i].from_us < window.until_us; i++) {
-        const int64_t until_us = i + 1 < count ? stretch[i + 1].from_us : window.timeline->end_us;
-        if (stretch[i].state != LANE_NONE && until_us > window.from_us)
+    for (int i = 0; i < count && interval[i].from_us < window.until_us; i++) {
+        const int64_t until_us = i + 1 < count ? interval[i + 1].from_us : window.timeline->end_us;
+        if (interval[i].state != LANE_NONE && until_us > window.from_us)
             return true;
     }
 
@@ -85,105 +85,107 @@ int64_t plot_time_us(const struct plot *self, double column) {
            (int64_t)(column / self->columns * (double)(window->until_us - window->from_us));
 }
 
-bool plot_shows(const struct plot *self, int64_t t_us) {
+bool plot_contains(const struct plot *self, int64_t t_us) {
     return self->window.from_us <= t_us && t_us <= self->window.until_us;
 }
 
 /* ---- lanes ---- */
 
-const struct lane_look *plot_look(const struct plot *self, enum lane_state state) {
+const struct lane_style *plot_lane_style(const struct plot *self, enum lane_state state) {
     if (header_of(self) == NULL)
-        return &usual_looks[state];
+        return &default_styles[state];
 
-    const struct lane_look *own = &subject_report_of(header_of(self)->subject)->lanes[state];
-    return own->words != NULL ? own : &usual_looks[state];
+    const struct lane_style *custom = &subject_report_of(header_of(self)->subject)->lanes[state];
+    return custom->label != NULL ? custom : &default_styles[state];
 }
 
 const char *plot_lane_name(const struct plot *self, int lane) {
     static const char *const others[] = { "network", "downtime", "split brain", "application" };
     if (lane < NODES_MAX)
-        return self->names.of[lane];
+        return self->names.name[lane];
     return has_wall_clock(self) && lane == TIMELINE_SPLIT_BRAIN ? "two claims"
                                                                 : others[lane - NODES_MAX];
 }
 
 /* A walk along the stretches of a lane, from one column to the next. */
-struct lane_walk {
-    const struct lane_stretch *stretch;
+struct lane_cursor {
+    const struct lane_interval *interval;
     int count;
     int first; /* the first stretch that has not ended before the column */
     int64_t end_us;
-    bool of_node;
+    bool is_node_lane;
 };
 
 /* A state that began at the very last instant gets a microsecond, so that it is seen. */
-static int64_t stretch_end_us(const struct lane_walk *walk, int i) {
-    if (i + 1 < walk->count)
-        return walk->stretch[i + 1].from_us;
-    return time_max(walk->end_us, walk->stretch[i].from_us + 1);
+static int64_t interval_end_us(const struct lane_cursor *cursor, int i) {
+    if (i + 1 < cursor->count)
+        return cursor->interval[i + 1].from_us;
+    return time_max(cursor->end_us, cursor->interval[i].from_us + 1);
 }
 
 /* Returns what the column from from_us to until_us shows, without its place.  That is the stretch
  * at its middle, unless a shorter one would otherwise be seen nowhere. */
-static struct plot_piece column_content(struct lane_walk *walk, int64_t from_us, int64_t until_us) {
+static struct plot_segment column_content(struct lane_cursor *cursor, int64_t from_us,
+                                          int64_t until_us) {
     const int64_t width_us = until_us - from_us, middle_us = from_us + width_us / 2;
-    struct plot_piece middle = { 0 }, brief = { 0 };
+    struct plot_segment middle = { 0 }, brief = { 0 };
     int64_t brief_sum_us = 0;
     int brief_count = 0;
-    while (walk->first < walk->count && stretch_end_us(walk, walk->first) <= from_us)
-        walk->first++;
+    while (cursor->first < cursor->count && interval_end_us(cursor, cursor->first) <= from_us)
+        cursor->first++;
 
-    for (int i = walk->first; i < walk->count && walk->stretch[i].from_us <= until_us; i++) {
-        const struct plot_piece piece = { .stretch = walk->stretch[i],
-                                          .until_us = stretch_end_us(walk, i) };
-        const int64_t length_us = piece.until_us - piece.stretch.from_us;
-        const int64_t centre_us = piece.stretch.from_us + length_us / 2;
-        if (piece.stretch.from_us <= middle_us && middle_us < piece.until_us)
-            middle = piece;
+    for (int i = cursor->first; i < cursor->count && cursor->interval[i].from_us <= until_us; i++) {
+        const struct plot_segment segment = { .interval = cursor->interval[i],
+                                              .until_us = interval_end_us(cursor, i) };
+        const int64_t length_us = segment.until_us - segment.interval.from_us;
+        const int64_t centre_us = segment.interval.from_us + length_us / 2;
+        if (segment.interval.from_us <= middle_us && middle_us < segment.until_us)
+            middle = segment;
         if (length_us >= width_us || centre_us < from_us || centre_us >= until_us)
             continue;
 
         brief_count++;
         brief_sum_us += length_us;
-        const bool is_calm =
-            piece.stretch.state == LANE_NONE || piece.stretch.state == LANE_FOLLOWER;
-        if (!is_calm && length_us > brief.until_us - brief.stretch.from_us)
-            brief = piece;
+        const bool is_background =
+            segment.interval.state == LANE_NONE || segment.interval.state == LANE_FOLLOWER;
+        if (!is_background && length_us > brief.until_us - brief.interval.from_us)
+            brief = segment;
     }
 
     /* One of many roles would be a false picture: all nodes might seem to lead at once. */
-    if (walk->of_node && brief_count > 3 && brief_sum_us > width_us / 2) {
-        const struct lane_stretch mixed = { .from_us = from_us, .state = LANE_MIXED };
-        return (struct plot_piece){ .stretch = mixed, .until_us = until_us };
+    if (cursor->is_node_lane && brief_count > 3 && brief_sum_us > width_us / 2) {
+        const struct lane_interval mixed = { .from_us = from_us, .state = LANE_MIXED };
+        return (struct plot_segment){ .interval = mixed, .until_us = until_us };
     }
 
-    return brief.stretch.state != LANE_NONE ? brief : middle;
+    return brief.interval.state != LANE_NONE ? brief : middle;
 }
 
-int plot_pieces(const struct plot *self, int lane, struct plot_piece out[PLOT_COLUMNS_MAX]) {
-    struct lane_walk walk = { .end_us = self->window.timeline->end_us,
-                              .of_node = lane < NODES_MAX };
-    walk.stretch = timeline_stretches(self->window.timeline, lane, &walk.count);
+int plot_segments(const struct plot *self, int lane, struct plot_segment out[PLOT_COLUMNS_MAX]) {
+    struct lane_cursor cursor = { .end_us = self->window.timeline->end_us,
+                                  .is_node_lane = lane < NODES_MAX };
+    cursor.interval = timeline_intervals(self->window.timeline, lane, &cursor.count);
     int count = 0;
 
     for (int column = 0; column < self->columns; column++) {
-        struct plot_piece piece =
-            column_content(&walk, plot_time_us(self, column), plot_time_us(self, column + 1));
-        if (piece.stretch.state == LANE_NONE)
+        struct plot_segment segment =
+            column_content(&cursor, plot_time_us(self, column), plot_time_us(self, column + 1));
+        if (segment.interval.state == LANE_NONE)
             continue;
 
-        struct plot_piece *last = count > 0 ? &out[count - 1] : NULL;
+        struct plot_segment *last = count > 0 ? &out[count - 1] : NULL;
         if (last != NULL && last->column + last->width == column &&
-            last->stretch.state == piece.stretch.state &&
-            (last->stretch.from_us == piece.stretch.from_us || piece.stretch.state == LANE_MIXED)) {
+            last->interval.state == segment.interval.state &&
+            (last->interval.from_us == segment.interval.from_us ||
+             segment.interval.state == LANE_MIXED)) {
             last->width++;
-            last->until_us = piece.until_us;
+            last->until_us = segment.until_us;
             continue;
         }
 
-        piece.column = column;
-        piece.width = 1;
-        out[count++] = piece;
+        segment.column = column;
+        segment.width = 1;
+        out[count++] = segment;
     }
 
     return count;
@@ -193,23 +195,23 @@ int plot_pieces(const struct plot *self, int lane, struct plot_piece out[PLOT_CO
 static void add_side(const struct plot *self, struct node_set side, struct text *out) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(side, node))
-            text_addf(out, "%s%s", node == set_first(side) ? "" : " ", self->names.of[node]);
+            text_addf(out, "%s%s", node == set_first(side) ? "" : " ", self->names.name[node]);
     }
 }
 
-void plot_describe(const struct plot *self, const struct plot_piece *piece, struct text *out) {
-    const struct lane_stretch *stretch = &piece->stretch;
-    const struct node_set apart = { (uint16_t)stretch->detail };
-    text_add(out, plot_look(self, stretch->state)->words);
+void plot_describe(const struct plot *self, const struct plot_segment *segment, struct text *out) {
+    const struct lane_interval *interval = &segment->interval;
+    const struct node_set minority = { (uint16_t)interval->detail };
+    text_add(out, plot_lane_style(self, interval->state)->label);
 
-    if (stretch->state == LANE_LEADER && stretch->detail != TERM_NONE && stretch->detail != 0) {
-        text_addf(out, ", %s %s", self->window.timeline->term_word,
-                  short_term(stretch->detail).data);
-    } else if (stretch->state == LANE_PARTITION && !set_is_empty(apart)) {
+    if (interval->state == LANE_LEADER && interval->detail != TERM_NONE && interval->detail != 0) {
+        text_addf(out, ", %s %s", self->window.timeline->term_name,
+                  short_term(interval->detail).data);
+    } else if (interval->state == LANE_PARTITION && !set_is_empty(minority)) {
         text_add(out, ": ");
-        add_side(self, apart, out);
+        add_side(self, minority, out);
         text_add(out, " | ");
-        add_side(self, set_minus(set_all(self->names.count), apart), out);
+        add_side(self, set_minus(set_all(self->names.count), minority), out);
     }
 }
 
@@ -248,7 +250,7 @@ static struct short_text elapsed_label(int64_t t_us, int64_t step_us) {
 /* Returns the label of a tick of logs: the time of day, or at midnight the date. */
 static struct short_text clock_label(int64_t local_us, int64_t step_us) {
     struct short_text label;
-    struct text text = text_in(label.data, sizeof label.data);
+    struct text text = text_init(label.data, sizeof label.data);
     if (calendar_time_of_day(local_us) == 0) {
         calendar_add_date(&text, local_us, DATE_WITHOUT_YEAR);
         return label;
@@ -289,7 +291,7 @@ void plot_describe_axis(const struct plot *self, struct text *out) {
         text_add_char(out, ' ');
         calendar_add_time(out, from_us, 1);
         text_addf(out, " %s, by the clock of %s.", clock->zone.data,
-                  timeline->names.of[clock->node]);
+                  timeline->names.name[clock->node]);
     } else {
         text_addf(out, "The axis shows the %s since the nodes were started.",
                   header_of(self)->engine == ENGINE_THREADS ? "time" : "simulated time");

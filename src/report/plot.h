@@ -20,9 +20,9 @@ struct plot {
 };
 
 /* Neighbouring columns of a lane that show the same stretch. */
-struct plot_piece {
+struct plot_segment {
     int column, width;
-    struct lane_stretch stretch;
+    struct lane_interval interval;
     int64_t until_us; /* when the stretch ends */
 };
 
@@ -45,17 +45,17 @@ double plot_column(const struct plot *self, int64_t t_us);
 /* Returns the time at a place that plot_column() has returned. */
 int64_t plot_time_us(const struct plot *self, double column);
 /* Is the time within the window, its ends included? */
-bool plot_shows(const struct plot *self, int64_t t_us);
+bool plot_contains(const struct plot *self, int64_t t_us);
 
 /* Returns how a state is drawn; static storage. */
-const struct lane_look *plot_look(const struct plot *self, enum lane_state state);
+const struct lane_style *plot_lane_style(const struct plot *self, enum lane_state state);
 /* Returns what stands to the left of a lane; it lasts as long as the plot. */
 const char *plot_lane_name(const struct plot *self, int lane);
 /* Divides a lane into pieces, without those that show nothing, and returns their number.  A short
  * stretch is widened to one column rather than left out. */
-int plot_pieces(const struct plot *self, int lane, struct plot_piece out[PLOT_COLUMNS_MAX]);
+int plot_segments(const struct plot *self, int lane, struct plot_segment out[PLOT_COLUMNS_MAX]);
 /* Describes a piece: "leader, term 2", "A | B C", "3.3 s". */
-void plot_describe(const struct plot *self, const struct plot_piece *piece, struct text *out);
+void plot_describe(const struct plot *self, const struct plot_segment *segment, struct text *out);
 
 /* Chooses round times at least `spacing` columns apart, and returns their number. */
 int plot_ticks(const struct plot *self, int spacing, struct plot_tick out[PLOT_TICKS_MAX]);

@@ -41,7 +41,7 @@ enum {
 
 /* What a figure has drawn, for its legend. */
 struct legend {
-    const struct lane_look *look[LANE_STATE_COUNT]; /* NULL: not drawn */
+    const struct lane_style *lane_styles[LANE_STATE_COUNT]; /* NULL: not drawn */
     bool mark[MARK_FAILURE + 1];
     bool writes, lost_writes;
     bool series[SERIES_COUNT];
@@ -73,10 +73,11 @@ static void put_text(FILE *out, const char *style, double x, int y, const char *
 }
 
 /* Begins the rectangle for a state, centred on the line `middle`, and leaves its tag open. */
-static void begin_bar(FILE *out, const struct lane_look *look, int x, int width, int middle) {
-    const int height = (int)look->height;
-    print(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"", look->style, x,
-          middle - height / 2, width, height);
+static void begin_bar(FILE *out, const struct lane_style *style_info, int x, int width,
+                      int middle) {
+    const int height = (int)style_info->height;
+    print(out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"",
+          style_info->css_class, x, middle - height / 2, width, height);
 }
 
 /* Draws the symbol of a mark, with its tip at x and y: a triangle for a fault, and a diamond for a
@@ -115,11 +116,11 @@ static void place_label(const struct drawing *self, const struct timeline_mark *
                         int *next, struct label_rows *rows, struct label *label) {
     const struct timeline_mark *first = &mark[(*next)++];
     const int column = (int)plot_column(&self->plot, first->t_us);
-    uint64_t others = first->others;
+    uint64_t others = first->merged_count;
     for (; *next < count && mark[*next].kind == first->kind &&
            (int)plot_column(&self->plot, mark[*next].t_us) == column;
          ++*next)
-        others += 1 + mark[*next].others;
+        others += 1 + mark[*next].merged_count;
 
     text_add(&label->text, first->label);
     if (others > 0)
@@ -152,7 +153,7 @@ static int count_marks(const struct plot *plot) {
     int count, shown = 0;
     const struct timeline_mark *mark = timeline_marks(plot->window.timeline, &count);
     for (int i = 0; i < count; i++)
-        shown += plot_shows(plot, mark[i].t_us);
+        shown += plot_contains(plot, mark[i].t_us);
     return shown;
 }
 
@@ -192,7 +193,7 @@ static int draw_marks(struct drawing *self, enum mark_layer layer) {
     for (int next = 0; next < count;) {
         const struct timeline_mark *first = &mark[next];
         struct label label = { .text = text_local(100) };
-        if (!plot_shows(&self->plot, first->t_us)) {
+        if (!plot_contains(&self->plot, first->t_us)) {
             next++;
             continue;
         }
@@ -208,43 +209,45 @@ static int draw_marks(struct drawing *self, enum mark_layer layer) {
 
 /* Shades the whole height of the picture wherever this lane shows something. */
 static void draw_shade(const struct drawing *self, int lane, const char *style) {
-    struct plot_piece piece[PLOT_COLUMNS_MAX];
-    const int count = plot_pieces(&self->plot, lane, piece);
+    struct plot_segment segment[PLOT_COLUMNS_MAX];
+    const int count = plot_segments(&self->plot, lane, segment);
 
     for (int i = 0; i < count; i++) {
-        if (piece[i].stretch.state == LANE_MIXED)
+        if (segment[i].interval.state == LANE_MIXED)
             continue;
         print(self->out, "<rect class=\"%s\" x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\"/>\n",
-              style, self->left + piece[i].column, self->lanes_top, piece[i].width,
+              style, self->left + segment[i].column, self->lanes_top, segment[i].width,
               self->bottom - self->lanes_top);
     }
 }
 
 /* Draws a piece of a lane, with as much of its description as fits into it. */
-static void draw_piece(struct drawing *self, int lane, const struct plot_piece *piece, int middle) {
-    const enum lane_state state = piece->stretch.state;
-    const struct lane_look *look = plot_look(&self->plot, state);
-    const int x = self->left + piece->column;
-    struct text words = text_local(800), title = text_local(1000);
-    plot_describe(&self->plot, piece, &words);
+static void draw_segment(struct drawing *self, int lane, const struct plot_segment *segment,
+                         int middle) {
+    const enum lane_state state = segment->interval.state;
+    const struct lane_style *style_info = plot_lane_style(&self->plot, state);
+    const int x = self->left + segment->column;
+    struct text description = text_local(800), title = text_local(1000);
+    plot_describe(&self->plot, segment, &description);
     if (lane < NODES_MAX)
         text_addf(&title, "%s: ", plot_lane_name(&self->plot, lane));
-    text_addf(&title, "%s, from ", words.data);
-    timeline_add_time(self->plot.window.timeline, piece->stretch.from_us, &title);
+    text_addf(&title, "%s, from ", description.data);
+    timeline_add_time(self->plot.window.timeline, segment->interval.from_us, &title);
     text_add(&title, " to ");
-    timeline_add_time(self->plot.window.timeline, piece->until_us, &title);
+    timeline_add_time(self->plot.window.timeline, segment->until_us, &title);
 
-    begin_bar(self->out, look, x, piece->width, middle);
+    begin_bar(self->out, style_info, x, segment->width, middle);
     /* Nobody can point at a sliver, and the titles of thousands would double the file. */
-    if (piece->width > 2)
+    if (segment->width > 2)
         end_with_title(self->out, "rect", title.data);
     else
         fputs("/>\n", self->out);
-    self->legend->look[state] = look;
+    self->legend->lane_styles[state] = style_info;
 
-    const int space = piece->width - 6;
-    const char *label = text_width(words.data) <= space ? words.data : look->words;
-    if (look->height != BAR_FULL || lane > TIMELINE_NETWORK || text_width(label) > space)
+    const int space = segment->width - 6;
+    const char *label =
+        text_width(description.data) <= space ? description.data : style_info->label;
+    if (style_info->height != BAR_FULL || lane > TIMELINE_NETWORK || text_width(label) > space)
         return;
 
     /* A pattern would make the label hard to read, so that gets a plain background. */
@@ -256,7 +259,7 @@ static void draw_piece(struct drawing *self, int lane, const struct plot_piece *
 }
 
 static void draw_lanes(struct drawing *self) {
-    struct plot_piece piece[PLOT_COLUMNS_MAX];
+    struct plot_segment segment[PLOT_COLUMNS_MAX];
 
     for (int row = 0; row < self->plot.lane_count; row++) {
         const int lane = self->plot.lane[row];
@@ -264,9 +267,9 @@ static void draw_lanes(struct drawing *self) {
         put_text(self->out, lane < NODES_MAX ? "node end" : "axis end", self->left - 8, middle + 4,
                  plot_lane_name(&self->plot, lane));
 
-        const int count = plot_pieces(&self->plot, lane, piece);
+        const int count = plot_segments(&self->plot, lane, segment);
         for (int i = 0; i < count; i++)
-            draw_piece(self, lane, &piece[i], middle);
+            draw_segment(self, lane, &segment[i], middle);
     }
 }
 
@@ -422,25 +425,25 @@ static void begin_entry(FILE *out) {
     fputs("<li><svg width=\"22\" height=\"20\" aria-hidden=\"true\">", out);
 }
 
-static void end_entry(FILE *out, const char *words) {
-    print(out, "/></svg>%s</li>\n", words);
+static void end_entry(FILE *out, const char *description) {
+    print(out, "/></svg>%s</li>\n", description);
 }
 
-static void put_bar_entry(FILE *out, const char *style, const char *words) {
+static void put_bar_entry(FILE *out, const char *style, const char *description) {
     begin_entry(out);
     print(out, "<rect class=\"%s\" x=\"6\" y=\"2\" width=\"10\" height=\"16\"", style);
-    end_entry(out, words);
+    end_entry(out, description);
 }
 
 static void put_legend(FILE *out, const struct legend *legend) {
     fputs("<ul class=\"legend\">\n", out);
     for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
-        const struct lane_look *look = legend->look[state];
-        if (look == NULL)
+        const struct lane_style *style_info = legend->lane_styles[state];
+        if (style_info == NULL)
             continue;
         begin_entry(out);
-        begin_bar(out, look, 1, 20, 10);
-        end_entry(out, look->words);
+        begin_bar(out, style_info, 1, 20, 10);
+        end_entry(out, style_info->label);
     }
 
     if (legend->series[SERIES_SUCCESSES])

@@ -23,7 +23,7 @@ enum { LINE_COLUMNS = 86, NAME_COLUMNS_MAX = 18 };
 /* The names of the marks that are listed.  Any further ones are drawn as a star. */
 static const char mark_names[] = "123456789abcdefghijk";
 
-struct sketch {
+struct text_plot {
     struct plot plot;
     struct text *text;
     int name_columns;
@@ -31,7 +31,7 @@ struct sketch {
 };
 
 /* Adds a line, without the blanks at its end. */
-static void add_line(struct sketch *self, bool is_red, const char *name, const char *cells) {
+static void add_line(struct text_plot *self, bool is_red, const char *name, const char *cells) {
     struct text *text = self->text;
     text_addf(text, "%c %*s %s", is_red ? '-' : ' ', self->name_columns, name, cells);
     while (text->length > 0 && text->data[text->length - 1] == ' ')
@@ -40,7 +40,7 @@ static void add_line(struct sketch *self, bool is_red, const char *name, const c
 }
 
 /* Adds the line of the marks, if there are any, and words what their names mean in *labels. */
-static void add_marks(struct sketch *self, struct text *labels) {
+static void add_marks(struct text_plot *self, struct text *labels) {
     const struct plot *plot = &self->plot;
     char cells[LINE_COLUMNS + 1] = "";
     int count, named = 0, listed = 0, unnamed = 0;
@@ -48,7 +48,7 @@ static void add_marks(struct sketch *self, struct text *labels) {
     memset(cells, ' ', (size_t)plot->columns);
 
     for (int i = 0; i < count; i++) {
-        if (!plot_shows(plot, mark[i].t_us))
+        if (!plot_contains(plot, mark[i].t_us))
             continue;
 
         const int column = (int)plot_column(plot, mark[i].t_us);
@@ -56,7 +56,7 @@ static void add_marks(struct sketch *self, struct text *labels) {
         if (*cell == ' ')
             *cell = listed < (int)strlen(mark_names) ? mark_names[named++] : '*';
         if (listed == (int)strlen(mark_names)) {
-            unnamed += 1 + (int)mark[i].others;
+            unnamed += 1 + (int)mark[i].merged_count;
             continue;
         }
 
@@ -65,7 +65,7 @@ static void add_marks(struct sketch *self, struct text *labels) {
         timeline_add_time(plot->window.timeline, mark[i].t_us, &time);
         text_addf(labels, "%c %c %10s  %s\n", mark[i].kind == MARK_FAILURE ? '-' : ' ', *cell,
                   time.data, mark[i].label);
-        unnamed += (int)mark[i].others;
+        unnamed += (int)mark[i].merged_count;
         listed++;
     }
 
@@ -75,18 +75,18 @@ static void add_marks(struct sketch *self, struct text *labels) {
         add_line(self, false, "", cells);
 }
 
-static void add_lane(struct sketch *self, int lane) {
-    struct plot_piece piece[PLOT_COLUMNS_MAX];
-    const int count = plot_pieces(&self->plot, lane, piece);
+static void add_lane(struct text_plot *self, int lane) {
+    struct plot_segment segment[PLOT_COLUMNS_MAX];
+    const int count = plot_segments(&self->plot, lane, segment);
     struct text cells = text_local(4 * LINE_COLUMNS);
     int column = 0;
 
     for (int i = 0; i < count; i++) {
-        for (; column < piece[i].column + piece[i].width; column++)
-            text_add(&cells, column < piece[i].column
+        for (; column < segment[i].column + segment[i].width; column++)
+            text_add(&cells, column < segment[i].column
                                  ? " "
-                                 : plot_look(&self->plot, piece[i].stretch.state)->glyph);
-        self->drawn[piece[i].stretch.state] = true;
+                                 : plot_lane_style(&self->plot, segment[i].interval.state)->glyph);
+        self->drawn[segment[i].interval.state] = true;
     }
 
     add_line(self, lane == TIMELINE_SPLIT_BRAIN, plot_lane_name(&self->plot, lane), cells.data);
@@ -101,7 +101,7 @@ static const char *bar_of(double rate, double highest) {
 
 /* Adds a line of bars for the acknowledged writes, and one on the same scale for the lost ones.
  * Returns the rate that a full bar stands for. */
-static double add_writes(struct sketch *self) {
+static double add_writes(struct text_plot *self) {
     const struct plot *plot = &self->plot;
     const int64_t bar_us = plot_bar_us(plot, 1);
     const double highest = plot_highest_rate(plot, bar_us);
@@ -119,7 +119,7 @@ static double add_writes(struct sketch *self) {
     return highest;
 }
 
-static void add_axis(struct sketch *self) {
+static void add_axis(struct text_plot *self) {
     struct plot_tick tick[PLOT_TICKS_MAX];
     const int count = plot_ticks(&self->plot, 13, tick);
     struct text line = text_local(4 * LINE_COLUMNS), labels = text_local(2 * LINE_COLUMNS);
@@ -144,7 +144,7 @@ static void add_entry(struct text *legend, const char *entry) {
     text_addf(legend, "  %s", entry);
 }
 
-static void add_series(struct sketch *self, const struct plot_series *bars) {
+static void add_series(struct text_plot *self, const struct plot_series *bars) {
     const struct plot *plot = &self->plot;
     const struct timeline *timeline = plot->window.timeline;
     struct text cells = text_local(4 * LINE_COLUMNS);
@@ -170,7 +170,7 @@ static void add_series_entry(struct text *legend, const struct plot_series *bars
 void plot_text_block(FILE *out, struct timeline_window window) {
     struct text text = text_local(16384);
     struct text labels = text_local(2400), legend = text_local(1200), caption = text_local(400);
-    struct sketch self = { .text = &text, .name_columns = (int)strlen("split brain") };
+    struct text_plot self = { .text = &text, .name_columns = (int)strlen("split brain") };
     plot_init(&self.plot, window, NAME_COLUMNS_MAX);
     if (names_cols(&self.plot.names) > self.name_columns)
         self.name_columns = names_cols(&self.plot.names);
@@ -188,9 +188,9 @@ void plot_text_block(FILE *out, struct timeline_window window) {
     add_axis(&self);
 
     for (enum lane_state state = 0; state < LANE_STATE_COUNT; state++) {
-        const struct lane_look *look = plot_look(&self.plot, state);
+        const struct lane_style *style = plot_lane_style(&self.plot, state);
         if (self.drawn[state])
-            add_entry(&legend, text_temp("%s %s", look->glyph, look->words));
+            add_entry(&legend, text_temp("%s %s", style->glyph, style->label));
     }
 
     for (int i = 0; i < series_count; i++)

@@ -42,7 +42,7 @@ struct code {
 static bool code_open(struct code *self, struct document *document) {
     *self = (struct code){ 0 };
     self->out = open_memstream(&self->text, &self->bytes);
-    document->lacks_memory |= self->out == NULL;
+    document->is_out_of_memory |= self->out == NULL;
     return self->out != NULL;
 }
 
@@ -52,7 +52,7 @@ static void code_close(struct code *self, struct document *document) {
     if (fclose(self->out) == 0 && is_complete && self->text != NULL)
         document_add_text(document, BLOCK_CODE, TONE_PLAIN, self->text);
     else
-        document->lacks_memory = true;
+        document->is_out_of_memory = true;
     free(self->text);
 }
 
@@ -60,7 +60,7 @@ static void print_settings(FILE *out, const struct settings *settings) {
     /* A name that was taken from the name of a file need not be one word. */
     struct settings printed = *settings;
     if (printed.name[strcspn(printed.name, " \t#")] != '\0')
-        printed.given &= ~(SETTING_BIT(NAME));
+        printed.specified &= ~(SETTING_BIT(NAME));
 
     struct text lines = text_local(2000);
     settings_print(&printed, &lines);
@@ -68,14 +68,14 @@ static void print_settings(FILE *out, const struct settings *settings) {
 }
 
 /* Does the line do something when nobody reads along?  The others only take their time. */
-static bool is_played(const struct scenario_line *line) {
+static bool is_executed(const struct scenario_line *line) {
     const enum statement_kind kind = line->statement.kind;
     return kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_ASK ||
            kind == STATEMENT_WAIT || kind == STATEMENT_END;
 }
 
 static bool takes_time(const struct scenario_line *line) {
-    return !line->relative || line->time.amount != 0;
+    return !line->is_relative || line->time.amount != 0;
 }
 
 /* Adds the statement of a line that is played.  Without a reader, `ask` is a plain command. */
@@ -87,20 +87,21 @@ static void add_statement(const struct scenario_line *line, struct text *out) {
 }
 
 static void print_line(FILE *out, const struct scenario_line *line, const char *statement) {
-    print(out, "%s%s %s%s\n", line->relative ? "+" : "", short_counted(line->time).data,
-          line->built_in ? "built-in " : "", statement);
+    print(out, "%s%s %s%s\n", line->is_relative ? "+" : "",
+          short_symbolic_duration(line->time).data, line->is_built_in_only ? "built-in " : "",
+          statement);
 }
 
 /* Prints the `for each X` that begins with this line.  Returns the line after its last turn. */
 static const struct scenario_line *print_for_each(FILE *out, const struct scenario_line *first) {
     int count = 1;
-    while (first[count].turn == first->turn)
+    while (first[count].iteration == first->iteration)
         count++;
 
     print(out, "for each X\n");
     for (int i = 0; i < count; i++) {
         struct text statement = text_local(600);
-        scenario_add_repeated(&first[i], count, &statement);
+        scenario_add_loop_statement(&first[i], count, &statement);
         print_line(out, &first[i], statement.data);
     }
 
@@ -109,14 +110,14 @@ static const struct scenario_line *print_for_each(FILE *out, const struct scenar
 }
 
 /* A demand reaches from its own line to the next empty one. */
-static void print_demand(FILE *out, const struct scenario *scenario,
-                         const struct scenario_line *line) {
-    const int before = line > scenario->line ? line[-1].demand : 0;
+static void print_extra_requirement(FILE *out, const struct scenario *scenario,
+                                    const struct scenario_line *line) {
+    const int before = line > scenario->line ? line[-1].extra_index : 0;
 
-    if (line->demand != before && before > 0)
+    if (line->extra_index != before && before > 0)
         print(out, "\n");
-    if (line->demand != before && line->demand > 0)
-        print(out, "demands %s\n", scenario->demand[line->demand - 1].text);
+    if (line->extra_index != before && line->extra_index > 0)
+        print(out, "demands %s\n", scenario->extras[line->extra_index - 1].text);
 }
 
 /* Leaves out the texts of a lesson. */
@@ -124,13 +125,13 @@ static void print_statements(FILE *out, const struct scenario *scenario) {
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {
         struct text statement = text_local(600);
-        if (line->turn > 0) {
+        if (line->iteration > 0) {
             line = print_for_each(out, line) - 1;
             continue;
         }
 
-        print_demand(out, scenario, line);
-        if (is_played(line))
+        print_extra_requirement(out, scenario, line);
+        if (is_executed(line))
             add_statement(line, &statement);
         else if (takes_time(line))
             text_add(&statement, "say # This line only lets the time pass.");
@@ -141,8 +142,8 @@ static void print_statements(FILE *out, const struct scenario *scenario) {
     }
 }
 
-void repeat_add_command(struct document *document, const char *command,
-                        const struct scenario *scenario) {
+void reproduce_add_command(struct document *document, const char *command,
+                           const struct scenario *scenario) {
     if (command[0] == '\0') {
         document_add(document, BLOCK_PARAGRAPH, "The command is too long to be shown here.");
         return;
@@ -191,7 +192,7 @@ static void add_steps(struct document *document, const struct scenario *scenario
     for (const struct scenario_line *line = scenario->line; line < scenario->line + scenario->count;
          line++) {
         struct text written = text_local(600), statement = text_local(600);
-        const bool is_skipped = line->built_in && !header->subject->has_known_rules;
+        const bool is_skipped = line->is_built_in_only && !header->subject->has_known_rules;
         int64_t us = timers_duration_us(timers, line->time);
         if (!scenario_line_exists(line, header->elect.nodes))
             continue;
@@ -203,11 +204,11 @@ static void add_steps(struct document *document, const struct scenario *scenario
         if (is_skipped)
             us = time_plus(us, timers->vote_timeout_us);
 
-        if (line->relative)
+        if (line->is_relative)
             due.later_us = time_plus(due.later_us, us);
         else if (us > time_plus(due.at_us, due.later_us))
             due = (struct step_due){ .at_us = us };
-        if (is_skipped || !is_played(line))
+        if (is_skipped || !is_executed(line))
             continue;
 
         add_statement(line, &written);
@@ -222,22 +223,22 @@ static void add_steps(struct document *document, const struct scenario *scenario
 
 /* Returns a copy whose times are those of one run, or NULL without memory. */
 static struct scenario *with_real_times(const struct scenario *scenario,
-                                        const struct trace_header *run) {
+                                        const struct trace_header *header) {
     struct scenario *copy = malloc(sizeof *copy);
     if (copy == NULL)
         return NULL;
 
     *copy = *scenario;
-    scenario_use_real_times(copy, &run->elect.timers);
+    scenario_use_real_times(copy, &header->elect.timers);
     return copy;
 }
 
-void repeat_describe_seed(const struct command_line *line, const char *source,
-                          const char *configuration, uint64_t seed, const struct settings *program,
-                          struct text *out) {
+void reproduce_describe_seed(const struct command_line *line, const char *source,
+                             const char *configuration, uint64_t seed,
+                             const struct settings *program, struct text *out) {
     const struct short_text digits = short_format("%" PRIu64, seed);
-    const bool is_inline = text_equal(source, WRITTEN_SOURCE);
-    const struct line_changes changes = {
+    const bool is_inline = text_equal(source, INLINE_SCENARIO_SOURCE);
+    const struct command_line_edits changes = {
         .without = { "seeds", "repeat", "with", is_inline ? NULL : "scenario" },
         .with = { { .name = "seed", .text = digits.data },
                   { .name = configuration != NULL ? "with" : NULL, .text = configuration } },
@@ -245,59 +246,59 @@ void repeat_describe_seed(const struct command_line *line, const char *source,
         .program = program,
     };
 
-    command_line_repeat(line, &changes, out);
+    command_line_format(line, &changes, out);
 }
 
-void repeat_add_scenario(struct document *document, const struct command_line *line,
-                         const char *source, const char *configuration,
-                         const struct scenario *scenario, const struct trace_header *run) {
+void reproduce_add_scenario(struct document *document, const struct command_line *line,
+                            const char *source, const char *configuration,
+                            const struct scenario *scenario, const struct trace_header *header) {
     /* A file is loaded in place of a built-in scenario of the same name. */
     const bool is_built_in = (builtin_find(source) != NULL || catalog_scenario(source) != NULL) &&
                              access(source, F_OK) != 0;
     struct text command = text_local(COMMAND_LINE_BYTES);
-    repeat_describe_seed(line, is_built_in ? source : "-", configuration, run->seed,
-                         is_built_in ? NULL : &scenario->header, &command);
+    reproduce_describe_seed(line, is_built_in ? source : "-", configuration, header->seed,
+                            is_built_in ? NULL : &scenario->header, &command);
 
     if (!is_built_in) {
-        struct scenario *timed = with_real_times(scenario, run);
-        document->lacks_memory |= timed == NULL;
-        repeat_add_command(document, command.data, timed);
+        struct scenario *timed = with_real_times(scenario, header);
+        document->is_out_of_memory |= timed == NULL;
+        reproduce_add_command(document, command.data, timed);
         free(timed);
         return;
     }
 
-    repeat_add_command(document, command.data, NULL);
+    reproduce_add_command(document, command.data, NULL);
     document_add(document, BLOCK_FOLD, "The steps of the scenario");
-    add_steps(document, scenario, run);
+    add_steps(document, scenario, header);
     document_add(document, BLOCK_FOLD_END, "%s", "");
 }
 
-void repeat_add_remark(struct document *document, const struct trace_header *header) {
+void reproduce_add_note(struct document *document, const struct trace_header *header) {
     const char *prerequisites = phrases_of(header).prerequisites;
     if (prerequisites != NULL)
-        document_add(document, BLOCK_REMARK, "%s", prerequisites);
+        document_add(document, BLOCK_NOTE, "%s", prerequisites);
 
     if (header->engine == ENGINE_SIM)
-        document_add(document, BLOCK_REMARK,
+        document_add(document, BLOCK_NOTE,
                      "A simulation with the same seed gives exactly the same result in %s.",
                      header->program);
     else if (header->engine == ENGINE_THREADS)
-        document_add(document, BLOCK_REMARK,
+        document_add(document, BLOCK_NOTE,
                      "The nodes run in real time, so the numbers and even the choice of a leader "
                      "can differ from run to run.");
 }
 
-const char *repeat_why_not(const struct run_record *record) {
+const char *reproduce_unavailable_reason(const struct run_record *record) {
     const struct trace_header *header = &record->header;
     if (header->engine == ENGINE_CHECK)
         return "The model checker chose the order of these events, which no scenario can do.";
-    if (record->from_us > 0 || record->actions.left_out > 0)
+    if (record->from_us > 0 || record->actions.dropped_count > 0)
         return "The run was too long for all of its commands to be kept.";
-    return phrases_of(header).unrepeatable;
+    return phrases_of(header).irreproducible_reason;
 }
 
-int64_t repeat_scenario_us(const struct state *state, const struct trace_header *header,
-                           int64_t t_us) {
+int64_t reproduce_scenario_us(const struct state *state, const struct trace_header *header,
+                              int64_t t_us) {
     t_us = time_max(time_minus(t_us, state->ready_us), 0);
     return header->engine == ENGINE_SIM ? t_us : t_us - t_us % US_PER_MS;
 }
@@ -305,14 +306,14 @@ int64_t repeat_scenario_us(const struct state *state, const struct trace_header 
 /* Prints a statement at a time of the run. */
 static void print_timed(FILE *out, const struct run_record *record, int64_t t_us,
                         const char *statement) {
-    t_us = repeat_scenario_us(&record->state, &record->header, t_us);
+    t_us = reproduce_scenario_us(&record->state, &record->header, t_us);
     print(out, "%s %s\n", short_duration(t_us).data, statement);
 }
 
 /* Prints the settings of a recorded run.  Those that have a comment come last. */
 static void print_recorded_settings(FILE *out, const struct trace_header *header) {
     struct settings settings;
-    settings_of_run(header, &settings);
+    settings_from_header(header, &settings);
 
     const struct report_phrases phrases = phrases_of(header);
     struct text commented = text_local(2000);
@@ -322,26 +323,26 @@ static void print_recorded_settings(FILE *out, const struct trace_header *header
 
         setting_print(&settings, setting, &commented);
         text_addf(&commented, " # %s\n", phrases.setting_comment[setting]);
-        settings.given &= ~(UINT64_C(1) << setting);
+        settings.specified &= ~(UINT64_C(1) << setting);
     }
 
     print_settings(out, &settings);
     print_lines(out, commented.data);
 }
 
-bool repeat_print_scenario(FILE *out, const struct scenario *scenario,
-                           const struct trace_header *run) {
-    struct scenario *timed = with_real_times(scenario, run);
+bool reproduce_print_scenario(FILE *out, const struct scenario *scenario,
+                              const struct trace_header *header) {
+    struct scenario *timed = with_real_times(scenario, header);
     if (timed == NULL)
         return false;
 
-    print_recorded_settings(out, run);
+    print_recorded_settings(out, header);
     print_statements(out, timed);
     free(timed);
     return true;
 }
 
-void repeat_print_recorded(FILE *out, const struct run_record *record) {
+void reproduce_print_recorded(FILE *out, const struct run_record *record) {
     int count;
     const struct event *action = run_record_actions(record, &count);
 
@@ -351,7 +352,7 @@ void repeat_print_recorded(FILE *out, const struct run_record *record) {
         if (action[i].kind != EVENT_COMMAND || !command_disturbs(&action[i].command))
             continue;
 
-        const struct roles *roles = &run_record_scene(record, i)->roles;
+        const struct roles *roles = &run_record_context(record, i)->roles;
         roles_print(roles, &action[i].command, &record->header, &statement);
         print_lines(out, roles_warning(roles, &record->header).line);
         print_timed(out, record, action[i].t_us, statement.data);
@@ -360,39 +361,39 @@ void repeat_print_recorded(FILE *out, const struct run_record *record) {
     print_timed(out, record, record->timeline.end_us, "end");
 }
 
-void repeat_describe_file(const struct trace_header *run, const char *path, int64_t for_us,
-                          struct text *out) {
+void reproduce_describe_file(const struct trace_header *header, const char *path, int64_t for_us,
+                             struct text *out) {
     struct settings settings;
-    settings_of_run(run, &settings);
+    settings_from_header(header, &settings);
 
     /* A scenario cannot hold commands for a shell, so those settings are options. */
-    struct settings of_shell = settings;
-    of_shell.given &= settings_of_command_line();
+    struct settings shell_settings = settings;
+    shell_settings.specified &= settings_command_line_only();
 
-    const struct option_given missing = phrases_of(run).missing_option;
+    const struct parsed_option missing = phrases_of(header).missing_option;
     const struct command_line line = { .command = "run",
-                                       .given = &missing,
-                                       .given_count = missing.name != NULL ? 1 : 0 };
+                                       .options = &missing,
+                                       .option_count = missing.name != NULL ? 1 : 0 };
     const bool has_time = for_us > 0 && for_us != TIME_NEVER;
     const struct short_text time = short_duration(has_time ? for_us : 0);
-    const struct line_changes changes = { .with = { { .name = has_time ? "time" : NULL,
-                                                      .text = time.data } },
-                                          .operand = path,
-                                          .options = &of_shell,
-                                          .program = &settings };
+    const struct command_line_edits changes = { .with = { { .name = has_time ? "time" : NULL,
+                                                            .text = time.data } },
+                                                .operand = path,
+                                                .options = &shell_settings,
+                                                .program = &settings };
 
-    command_line_repeat(&line, &changes, out);
+    command_line_format(&line, &changes, out);
 }
 
-void repeat_add_recorded(struct document *document, const struct run_record *record) {
+void reproduce_add_recorded(struct document *document, const struct run_record *record) {
     struct text command = text_local(COMMAND_LINE_BYTES);
     struct code code;
-    if (repeat_why_not(record) != NULL) {
-        document_add(document, BLOCK_PARAGRAPH, "%s", repeat_why_not(record));
+    if (reproduce_unavailable_reason(record) != NULL) {
+        document_add(document, BLOCK_PARAGRAPH, "%s", reproduce_unavailable_reason(record));
         return;
     }
 
-    repeat_describe_file(&record->header, "-", 0, &command);
+    reproduce_describe_file(&record->header, "-", 0, &command);
     document_add(document, BLOCK_PARAGRAPH, "This injects the same faults at the same times%s:",
                  record->header.engine == ENGINE_SIM
                      ? ""
@@ -401,14 +402,14 @@ void repeat_add_recorded(struct document *document, const struct run_record *rec
         return;
 
     print(code.out, "%s" BEGIN_LINES, command.data);
-    repeat_print_recorded(code.out, record);
+    reproduce_print_recorded(code.out, record);
     print_lines(code.out, END_LINES);
     code_close(&code, document);
 
     if (record->state.ready_us > 0)
-        document_add(document, BLOCK_REMARK,
+        document_add(document, BLOCK_NOTE,
                      "A scenario's time begins when the cluster is ready, which took %s here. Its "
                      "times are that much smaller than those in the rest of this report.",
-                     words_moment(record->state.ready_us).data);
-    repeat_add_remark(document, &record->header);
+                     compact_timestamp(record->state.ready_us).data);
+    reproduce_add_note(document, &record->header);
 }

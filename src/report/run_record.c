@@ -31,16 +31,16 @@
 /* Appends an item.  A full list first drops the oldest items of its second half. */
 static void add_item(struct run_record *self, struct record_list *list, const void *item,
                      size_t bytes) {
-    enum { KEPT = RECORD_LIST_MAX / 2, DROPPED = RECORD_LIST_MAX / 8 };
+    enum { HEAD_ITEMS = RECORD_LIST_MAX / 2, DROPPED = RECORD_LIST_MAX / 8 };
     struct buffer *items = &list->items;
     if (buffer_bytes(items) == RECORD_LIST_MAX * bytes) {
-        char *gap = items->data + KEPT * bytes;
-        memmove(gap, gap + DROPPED * bytes, (RECORD_LIST_MAX - KEPT - DROPPED) * bytes);
+        char *gap = items->data + HEAD_ITEMS * bytes;
+        memmove(gap, gap + DROPPED * bytes, (RECORD_LIST_MAX - HEAD_ITEMS - DROPPED) * bytes);
         items->end -= DROPPED * bytes;
-        list->left_out += DROPPED;
+        list->dropped_count += DROPPED;
     }
 
-    self->timeline.lacks_memory |= !buffer_add(items, item, bytes);
+    self->timeline.is_out_of_memory |= !buffer_add(items, item, bytes);
 }
 
 const struct event *run_record_actions(const struct run_record *self, int *count) {
@@ -49,44 +49,44 @@ const struct event *run_record_actions(const struct run_record *self, int *count
 }
 
 static int step_count(const struct run_record *self) {
-    return (int)(buffer_bytes(&self->steps.items) / sizeof(struct story_step));
+    return (int)(buffer_bytes(&self->steps.items) / sizeof(struct incident_step));
 }
 
-const struct story_step *run_record_steps(const struct run_record *self, int *count) {
+const struct incident_step *run_record_steps(const struct run_record *self, int *count) {
     *count = step_count(self);
     return (const void *)self->steps.items.data;
 }
 
 /* Returns NULL if memory has run out before this scene. */
-static struct record_scene *scene_at(const struct run_record *self, int action) {
-    if ((size_t)action >= buffer_bytes(&self->scenes.items) / sizeof(struct record_scene))
+static struct command_context *context_at(const struct run_record *self, int action) {
+    if ((size_t)action >= buffer_bytes(&self->contexts.items) / sizeof(struct command_context))
         return NULL;
-    return (struct record_scene *)(void *)self->scenes.items.data + action;
+    return (struct command_context *)(void *)self->contexts.items.data + action;
 }
 
-const struct record_scene *run_record_scene(const struct run_record *self, int action) {
-    static const struct record_scene unknown;
-    const struct record_scene *scene = scene_at(self, action);
-    return scene != NULL ? scene : &unknown;
+const struct command_context *run_record_context(const struct run_record *self, int action) {
+    static const struct command_context unknown;
+    const struct command_context *context = context_at(self, action);
+    return context != NULL ? context : &unknown;
 }
 
 /* ---- the story ---- */
 
 /* A command that heals or cuts links may have a second step, about the messages that they hold. */
-static bool may_change_kind(const struct story_step *step) {
-    return story_step_is_cause(step) && !story_is_about_holding(step->kind);
+static bool may_change_kind(const struct incident_step *step) {
+    return incident_step_is_cause(step) && !incident_kind_is_hold(step->kind);
 }
 
 /* A step keeps its first event and its node.  It keeps its kind, too, but for cuts that add up to a
  * partition, and the like. */
-static bool is_same_step(const struct story_step *one, const struct story_step *other) {
-    return one->first == other->first && one->node == other->node &&
+static bool is_same_step(const struct incident_step *one, const struct incident_step *other) {
+    return one->first_event == other->first_event && one->node == other->node &&
            (one->kind == other->kind || (may_change_kind(one) && may_change_kind(other)));
 }
 
 /* Returns the copy of a step in the list, or NULL. */
-static struct story_step *find_copy(struct run_record *self, const struct story_step *step) {
-    struct story_step *copy = (void *)self->steps.items.data;
+static struct incident_step *find_copy(struct run_record *self, const struct incident_step *step) {
+    struct incident_step *copy = (void *)self->steps.items.data;
     for (int i = step_count(self) - 1; i >= 0; i--) {
         if (is_same_step(&copy[i], step))
             return &copy[i];
@@ -97,35 +97,35 @@ static struct story_step *find_copy(struct run_record *self, const struct story_
 
 /* Does `step`, which is new or has just moved, belong before the step `other`?  A program's second
  * leader of a term stands before the violation that it causes, although that is found first. */
-static bool goes_before(const struct story_step *step, const struct story_step *other) {
+static bool sorts_before(const struct incident_step *step, const struct incident_step *other) {
     if (step->t_us != other->t_us)
         return step->t_us < other->t_us;
-    return step->kind == STORY_LEAD && other->kind == STORY_VIOLATION &&
-           other->first >= step->first;
+    return step->kind == INCIDENT_LEAD && other->kind == INCIDENT_VIOLATION &&
+           other->first_event >= step->first_event;
 }
 
 /* Moves a copy that is new, or whose time has changed, to its place in the order of time. */
-static void put_in_order(struct run_record *self, struct story_step *copy) {
+static void put_in_order(struct run_record *self, struct incident_step *copy) {
     const int count = step_count(self);
-    struct story_step *list = (void *)self->steps.items.data;
-    const struct story_step moved = *copy;
+    struct incident_step *list = (void *)self->steps.items.data;
+    const struct incident_step moved = *copy;
 
-    for (; copy + 1 < list + count && !goes_before(&moved, &copy[1]); copy++)
+    for (; copy + 1 < list + count && !sorts_before(&moved, &copy[1]); copy++)
         copy[0] = copy[1];
-    for (; copy > list && goes_before(&moved, &copy[-1]); copy--)
+    for (; copy > list && sorts_before(&moved, &copy[-1]); copy--)
         copy[0] = copy[-1];
     *copy = moved;
 }
 
-/* Copies the steps in which `story` differs from `before`. */
-static void copy_steps(struct run_record *self, const struct story *before,
-                       const struct story *story) {
-    for (int i = 0; i < story->count; i++) {
-        const struct story_step *step = &story->step[i];
-        if (i < before->count && story_step_equal(step, &before->step[i]))
+/* Copies the steps in which `incident` differs from `before`. */
+static void copy_steps(struct run_record *self, const struct incident *before,
+                       const struct incident *incident) {
+    for (int i = 0; i < incident->count; i++) {
+        const struct incident_step *step = &incident->steps[i];
+        if (i < before->count && incident_step_equal(step, &before->steps[i]))
             continue;
 
-        struct story_step *copy = find_copy(self, step);
+        struct incident_step *copy = find_copy(self, step);
         const bool moves = copy == NULL || copy->t_us != step->t_us;
         if (copy == NULL) {
             add_item(self, &self->steps, step, sizeof *copy);
@@ -141,37 +141,39 @@ static void copy_steps(struct run_record *self, const struct story *before,
 }
 
 /* Copies the steps that time alone adds to a story by now_us. */
-static void copy_steps_of_time(struct run_record *self, const struct story *story, int64_t now_us) {
-    struct story later = *story;
-    story_time(&later, &self->state, now_us);
-    copy_steps(self, story, &later);
+static void copy_timeout_steps(struct run_record *self, const struct incident *incident,
+                               int64_t now_us) {
+    struct incident later = *incident;
+    incident_on_time(&later, &self->state, now_us);
+    copy_steps(self, incident, &later);
 }
 
 /* Has a step about held messages taken the place of this one, and so rests on its events? */
-static bool is_replaced(const struct story_step *step, const struct story *story) {
-    bool has_heir = false;
-    for (const struct story_step *other = story->step; other < story->step + story->count;
-         other++) {
+static bool is_replaced(const struct incident_step *step, const struct incident *incident) {
+    bool has_successor = false;
+    for (const struct incident_step *other = incident->steps;
+         other < incident->steps + incident->count; other++) {
         if (is_same_step(other, step))
             return false;
 
-        for (int i = 0; i < other->basis_count && story_is_about_holding(other->kind); i++)
-            has_heir |= other->basis[i] == step->first;
+        for (int i = 0; i < other->evidence_count && incident_kind_is_hold(other->kind); i++)
+            has_successor |= other->evidence[i] == step->first_event;
     }
 
-    return has_heir;
+    return has_successor;
 }
 
 /* Removes the copies of the repairs that a command has undone in their own instant. */
-static void remove_replaced(struct run_record *self, const struct story *before, int64_t now_us) {
-    for (int i = before->count - 1; i >= 0 && before->step[i].t_us == now_us; i--) {
-        const struct story_step *step = &before->step[i];
-        if (!story_step_has(step, IS_REPAIR) || !is_replaced(step, &self->story))
+static void remove_replaced(struct run_record *self, const struct incident *before,
+                            int64_t now_us) {
+    for (int i = before->count - 1; i >= 0 && before->steps[i].t_us == now_us; i--) {
+        const struct incident_step *step = &before->steps[i];
+        if (!incident_step_has(step, IS_REPAIR) || !is_replaced(step, &self->incident))
             continue;
 
         int count;
-        const struct story_step *list = run_record_steps(self, &count);
-        struct story_step *copy = find_copy(self, step);
+        const struct incident_step *list = run_record_steps(self, &count);
+        struct incident_step *copy = find_copy(self, step);
         if (copy == NULL)
             continue;
 
@@ -180,14 +182,14 @@ static void remove_replaced(struct run_record *self, const struct story *before,
     }
 }
 
-static void follow_story(struct run_record *self, const struct event *event) {
-    const struct story before = self->story;
-    story_event(&self->story, &self->state, event);
+static void update_incident(struct run_record *self, const struct event *event) {
+    const struct incident before = self->incident;
+    incident_on_event(&self->incident, &self->state, event);
 
     /* One call may end an incident and begin the next, and so hide the last steps of the first. */
-    if (self->story.began_us != before.began_us && before.count > 0)
-        copy_steps_of_time(self, &before, event->t_us);
-    copy_steps(self, &before, &self->story);
+    if (self->incident.began_us != before.began_us && before.count > 0)
+        copy_timeout_steps(self, &before, event->t_us);
+    copy_steps(self, &before, &self->incident);
     if (event->kind == EVENT_COMMAND)
         remove_replaced(self, &before, event->t_us);
 }
@@ -202,15 +204,15 @@ enum lane_state run_record_lane_state(const struct run_record *self, uint8_t nod
     case STATUS_PAUSED:
         return LANE_PAUSED;
     case STATUS_LEADER:
-        return state_can_commit(state, node) ? LANE_LEADER : LANE_POWERLESS;
-    case STATUS_LAPSED:
-        return LANE_POWERLESS;
+        return state_can_commit(state, node) ? LANE_LEADER : LANE_STALE_LEADER;
+    case STATUS_LEASE_EXPIRED:
+        return LANE_STALE_LEADER;
     case STATUS_CANDIDATE:
         return LANE_CANDIDATE;
     case STATUS_PRE_CANDIDATE:
         return LANE_PRE_CANDIDATE;
     default:
-        return self->unsure[node] != LANE_NONE ? self->unsure[node] : LANE_FOLLOWER;
+        return self->polled_state[node] != LANE_NONE ? self->polled_state[node] : LANE_FOLLOWER;
     }
 }
 
@@ -225,12 +227,12 @@ static void update_nodes(struct run_record *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->header.elect.nodes; node++) {
         const enum lane_state state = run_record_lane_state(self, node, now_us);
         const uint32_t term = state == LANE_LEADER ? self->state.node[node].lease_term : 0;
-        timeline_set(&self->timeline, node, (struct lane_stretch){ now_us, state, term });
+        timeline_set(&self->timeline, node, (struct lane_interval){ now_us, state, term });
     }
 }
 
 /* Updates the lanes at each instant before until_us at which time alone changes them. */
-static void pass_time(struct run_record *self, int64_t until_us) {
+static void advance_time(struct run_record *self, int64_t until_us) {
     for (int64_t t_us = state_next_change(&self->state, self->state.now_us); t_us < until_us;
          t_us = state_next_change(&self->state, t_us))
         update_nodes(self, t_us);
@@ -240,47 +242,47 @@ static void pass_time(struct run_record *self, int64_t until_us) {
  */
 static void update_network(struct run_record *self, int64_t now_us) {
     const struct cuts *cuts = &self->state.cuts;
-    struct lane_stretch stretch = { .from_us = now_us };
+    struct lane_interval interval = { .from_us = now_us };
     struct node_set side[NODES_MAX];
 
     if (cuts_any_held(cuts))
-        stretch.state = LANE_HELD_LINKS;
+        interval.state = LANE_HELD_LINKS;
     else if (cuts_any(cuts))
-        stretch.state = cuts_are_clean(cuts) ? LANE_PARTITION : LANE_CUT_LINKS;
-    if (stretch.state == LANE_PARTITION && cuts_sides(cuts, side) == 2)
-        stretch.detail = side[set_count(side[1]) < set_count(side[0])].bits;
+        interval.state = cuts_are_clean(cuts) ? LANE_PARTITION : LANE_CUT_LINKS;
+    if (interval.state == LANE_PARTITION && cuts_sides(cuts, side) == 2)
+        interval.detail = side[set_count(side[1]) < set_count(side[0])].bits;
 
-    timeline_set(&self->timeline, TIMELINE_NETWORK, stretch);
+    timeline_set(&self->timeline, TIMELINE_NETWORK, interval);
 }
 
 /* Receives the intervals behind the four numbers. */
 static void on_interval(struct summary_intervals *intervals,
                         const struct summary_interval *interval) {
     struct run_record *self = (struct run_record *)intervals;
-    const bool is_downtime = interval->number == SUMMARY_DOWNTIME;
+    const bool is_downtime = interval->metric == SUMMARY_DOWNTIME;
     const int lane = is_downtime ? TIMELINE_DOWNTIME : TIMELINE_SPLIT_BRAIN;
     if (interval->until_us <= self->from_us)
         return;
 
     timeline_set(&self->timeline, lane,
-                 (struct lane_stretch){ .from_us = time_max(interval->from_us, self->from_us),
-                                        .state = is_downtime ? LANE_DOWNTIME : LANE_SPLIT_BRAIN });
-    timeline_set(&self->timeline, lane, (struct lane_stretch){ .from_us = interval->until_us });
+                 (struct lane_interval){ .from_us = time_max(interval->from_us, self->from_us),
+                                         .state = is_downtime ? LANE_DOWNTIME : LANE_SPLIT_BRAIN });
+    timeline_set(&self->timeline, lane, (struct lane_interval){ .from_us = interval->until_us });
 }
 
 /* ---- events ---- */
 
 /* Returns the scene of a command that is given now.  The nodes that a kill, a pause or the end of
- * either affects are not known yet: take_effect() adds them. */
-static struct record_scene scene_of(const struct state *state, const struct command *command,
-                                    const struct roles *roles) {
-    struct record_scene scene = {
+ * either affects are not known yet: record_effect() adds them. */
+static struct command_context context_of(const struct state *state, const struct command *command,
+                                         const struct roles *roles) {
+    struct command_context context = {
         .roles = *roles,
         .leader = state->has_many_leaders
                       ? SET_EMPTY
-                      : set_and(roles->leader, state_leaders(state, state->now_us)),
+                      : set_intersect(roles->leader, state_leaders(state, state->now_us)),
         .live = state_live(state),
-        .running = state_awake(state),
+        .running = state_running(state),
         .wiped = state_wiped(state),
     };
 
@@ -290,24 +292,24 @@ static struct record_scene scene_of(const struct state *state, const struct comm
     case COMMAND_PAUSE:
         break;
     case COMMAND_REVIVE:
-        scene.in_part = set_and(command->who, state->partly_down);
+        context.partly_affected = set_intersect(command->nodes, state->partly_down);
         break;
     case COMMAND_RESUME:
-        scene.in_part = set_and(command->who, state->partly_paused);
+        context.partly_affected = set_intersect(command->nodes, state->partly_paused);
         break;
     case COMMAND_RESIGN:
     case COMMAND_TELL:
     case COMMAND_SHUTDOWN:
-        scene.affected = set_and(command->who, scene.live);
+        context.affected = set_intersect(command->nodes, context.live);
         break;
     case COMMAND_PLUG:
-        scene.affected = set_and(command->who, state->cuts.unplugged);
+        context.affected = set_intersect(command->nodes, state->cuts.unplugged);
         break;
     default:
-        scene.affected = command->who;
+        context.affected = command->nodes;
     }
 
-    return scene;
+    return context;
 }
 
 static bool is_killed(const struct state_node *node) {
@@ -316,36 +318,36 @@ static bool is_killed(const struct state_node *node) {
 
 /* Notes that the latest command of this kind that names the node has affected it.  COMMAND_KILL
  * stands for a crash, too. */
-static void take_effect(struct run_record *self, enum command_kind kind, uint8_t node) {
+static void record_effect(struct run_record *self, enum command_kind kind, uint8_t node) {
     int count;
     const struct event *action = run_record_actions(self, &count);
     for (int i = count - 1; i >= 0 && node < NODES_MAX; i--) {
-        struct record_scene *scene = scene_at(self, i);
-        if (scene == NULL || action[i].kind != EVENT_COMMAND)
+        struct command_context *context = context_at(self, i);
+        if (context == NULL || action[i].kind != EVENT_COMMAND)
             continue;
 
         const struct command *command = &action[i].command;
         const bool is_of_kind =
             kind == COMMAND_KILL ? command_kills(command->kind) : command->kind == kind;
-        if (is_of_kind && set_has(command->who, node)) {
-            scene->affected = set_with(scene->affected, node);
+        if (is_of_kind && set_has(command->nodes, node)) {
+            context->affected = set_with(context->affected, node);
             return;
         }
     }
 }
 
 /* Lists a command, an expectation or a violation, and marks it if it is a fault or a failure. */
-static void take_action(struct run_record *self, const struct event *event,
-                        const struct roles *roles) {
+static void record_action(struct run_record *self, const struct event *event,
+                          const struct roles *roles) {
     struct text label = text_local(400);
-    struct record_scene scene = { .leader = SET_EMPTY };
+    struct command_context context = { .leader = SET_EMPTY };
     if (event->kind == EVENT_COMMAND)
-        scene = scene_of(&self->state, &event->command, roles);
+        context = context_of(&self->state, &event->command, roles);
     add_item(self, &self->actions, event, sizeof *event);
-    add_item(self, &self->scenes, &scene, sizeof scene);
+    add_item(self, &self->contexts, &context, sizeof context);
 
     if (event->kind == EVENT_COMMAND && command_disturbs(&event->command)) {
-        caption_name_command(&event->command, &self->header, &label);
+        caption_add_command_name(&event->command, &self->header, &label);
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAULT, label.data);
     } else if (event->kind == EVENT_EXPECT && !event->met) {
         timeline_add_mark(&self->timeline, event->t_us, MARK_FAILURE, "expectation not met");
@@ -356,19 +358,19 @@ static void take_action(struct run_record *self, const struct event *event,
 }
 
 /* Notes whether a polled node has answered with a role at all. */
-static void take_role(struct run_record *self, const struct event *event) {
+static void record_role(struct run_record *self, const struct event *event) {
     if (!self->header.subject->is_polled || event->node >= NODES_MAX)
         return;
 
-    self->unsure[event->node] = LANE_NONE;
+    self->polled_state[event->node] = LANE_NONE;
     if (text_equal(event->role_name, ROLE_NAME_STARTING))
-        self->unsure[event->node] = LANE_STARTING;
+        self->polled_state[event->node] = LANE_STARTING;
     if (text_equal(event->role_name, ROLE_NAME_UNKNOWN))
-        self->unsure[event->node] = LANE_UNKNOWN;
+        self->polled_state[event->node] = LANE_UNKNOWN;
 }
 
-static void take_event(struct run_record *self, const struct event *event,
-                       const struct roles *roles) {
+static void record_event(struct run_record *self, const struct event *event,
+                         const struct roles *roles) {
     if (event->kind == EVENT_COMMAND &&
         (command_is_note(&event->command, NOTE_TIME) || command_has(&event->command, IS_IMPLICIT)))
         return;
@@ -378,44 +380,44 @@ static void take_event(struct run_record *self, const struct event *event,
     case EVENT_EXPECT:
     case EVENT_VIOLATION:
     case EVENT_READY:
-        take_action(self, event, roles);
+        record_action(self, event, roles);
         break;
     case EVENT_START:
-        take_effect(self, COMMAND_REVIVE, event->node);
+        record_effect(self, COMMAND_REVIVE, event->node);
         break;
     case EVENT_STOP:
         if (event->node < NODES_MAX && is_killed(&self->state.node[event->node]))
-            take_effect(self, COMMAND_KILL, event->node);
+            record_effect(self, COMMAND_KILL, event->node);
         break;
     case EVENT_PAUSE:
-        take_effect(self, COMMAND_PAUSE, event->node);
+        record_effect(self, COMMAND_PAUSE, event->node);
         break;
     case EVENT_RESUME:
-        take_effect(self, COMMAND_RESUME, event->node);
+        record_effect(self, COMMAND_RESUME, event->node);
         break;
     case EVENT_ROLE:
-        take_role(self, event);
+        record_role(self, event);
         break;
     default:
         break;
     }
 }
 
-void run_record_event(struct run_record *self, const struct event *event) {
+void run_record_on_event(struct run_record *self, const struct event *event) {
     if (self == NULL)
         return;
 
     const struct subject_report *report = subject_report_of(self->header.subject);
-    pass_time(self, event->t_us);
+    advance_time(self, event->t_us);
     if (report->update_lanes != NULL)
         report->update_lanes(self, event->t_us);
-    follow_story(self, event);
+    update_incident(self, event);
     summary_intervals_advance(&self->intervals, &self->state, event->t_us);
-    state_event(&self->state, event);
-    const struct roles roles = role_tracker_event(&self->tracker, event, &self->state);
+    state_apply_event(&self->state, event);
+    const struct roles roles = role_tracker_on_event(&self->tracker, event, &self->state);
 
     if (report->record_event == NULL || !report->record_event(self, event))
-        take_event(self, event, &roles);
+        record_event(self, event, &roles);
 
     update_nodes(self, event->t_us);
     if (event->kind == EVENT_COMMAND)
@@ -433,12 +435,12 @@ struct run_record *run_record_new(const struct trace_header *header) {
     self->header = *header;
     self->summary = summary_unmeasured();
     state_init(&self->state, header);
-    story_init(&self->story);
+    incident_init(&self->incident);
     timeline_init(&self->timeline, &self->header);
     return self;
 }
 
-void run_record_skip(struct run_record *self, const struct state *state) {
+void run_record_start_from(struct run_record *self, const struct state *state) {
     self->state = *state;
     self->from_us = state->now_us;
     summary_intervals_advance(&self->intervals, state, state->now_us);
@@ -452,9 +454,9 @@ void run_record_end(struct run_record *self, int64_t now_us) {
 
     const struct subject_report *report = subject_report_of(self->header.subject);
     now_us = time_max(now_us, self->state.now_us);
-    pass_time(self, now_us);
+    advance_time(self, now_us);
     if (self->state.events > 0)
-        copy_steps_of_time(self, &self->story, now_us);
+        copy_timeout_steps(self, &self->incident, now_us);
     summary_intervals_end(&self->intervals, &self->state, now_us);
     self->summary = summary_of(&self->state, now_us);
     self->timeline.end_us = now_us;
@@ -468,7 +470,7 @@ void run_record_free(struct run_record *self) {
 
     timeline_free(&self->timeline);
     free(self->actions.items.data);
-    free(self->scenes.items.data);
+    free(self->contexts.items.data);
     free(self->steps.items.data);
     free(self);
 }

@@ -36,7 +36,7 @@
 
 void sections_add_broken_rules(struct document *document, struct rule_set broken) {
     for (enum rule rule = 0; rule < RULE_COUNT; rule++) {
-        if (rule_broken(broken, rule))
+        if (rule_is_broken(broken, rule))
             document_add(document, BLOCK_PARAGRAPH,
                          "The rule %s was switched off on purpose, so %s. This is not how the "
                          "election normally works. A test that passes may only have missed the "
@@ -45,13 +45,13 @@ void sections_add_broken_rules(struct document *document, struct rule_set broken
     }
 }
 
-void sections_add_title(struct document *document, const char *title, const char *about) {
+void sections_add_title(struct document *document, const char *title, const char *description) {
     struct text date = text_local(32);
-    calendar_add_date(&date, sys_day_us(), DATE_WITH_YEAR);
+    calendar_add_date(&date, sys_wall_clock_us(), DATE_WITH_YEAR);
     document_add(document, BLOCK_TITLE, "%s", title);
-    document_add(document, BLOCK_REMARK,
+    document_add(document, BLOCK_NOTE,
                  "%s%sThe report was written on %s by %s, a test bench for leader elections.",
-                 about, about[0] != '\0' ? " " : "", date.data, program_version);
+                 description, description[0] != '\0' ? " " : "", date.data, program_version);
 }
 
 void sections_add_run_title(struct document *document, const struct trace_header *header) {
@@ -63,150 +63,152 @@ void sections_add_run_title(struct document *document, const struct trace_header
         text_add(&title, "A test of ");
 
     text_addf(&title, "%s", phrases.name);
-    sections_add_title(document, title.data, phrases.about);
+    sections_add_title(document, title.data, phrases.description);
     sections_add_broken_rules(document, header->elect.broken);
 }
 
-enum tone sections_verdict_tone(int exit) {
-    if (exit == EXIT_VIOLATED)
+enum tone sections_verdict_tone(int exit_code) {
+    if (exit_code == EXIT_VIOLATED)
         return TONE_BAD;
 
-    return exit == EXIT_HOLDS ? TONE_GOOD : TONE_OPEN;
+    return exit_code == EXIT_PASS ? TONE_GOOD : TONE_WARNING;
 }
 
-void sections_add_verdict(struct document *document, int exit, const char *reason) {
-    document_add_toned(document, BLOCK_VERDICT, sections_verdict_tone(exit), "%s\t%s",
-                       verdict_word(exit), reason);
+void sections_add_verdict(struct document *document, int exit_code, const char *reason) {
+    document_add_with_tone(document, BLOCK_VERDICT, sections_verdict_tone(exit_code), "%s\t%s",
+                           verdict_label(exit_code), reason);
 
-    if (exit == EXIT_INCONCLUSIVE)
+    if (exit_code == EXIT_INCONCLUSIVE)
         document_add(
             document, BLOCK_PARAGRAPH,
             "This result is incomplete: no failure is certain, but not everything could be "
             "checked, so the numbers may be off.");
 }
 
-void sections_add_unjudged(struct document *document, const struct unjudged *unjudged) {
+void sections_add_unchecked(struct document *document, const struct unchecked *unchecked) {
     for (enum property property = 0; property < PROPERTY_COUNT; property++) {
-        const enum unjudged_reason why = unjudged->why[property];
-        if (why == UNJUDGED_NOT)
+        const enum unchecked_reason reason = unchecked->reason[property];
+        if (reason == UNCHECKED_NONE)
             continue;
 
         /* A limit that nobody has set is no gap in the result: the numbers are all there. */
-        if (why == UNJUDGED_STABLE)
-            document_add(document, BLOCK_REMARK,
+        if (reason == UNCHECKED_NEEDS_STABLE)
+            document_add(document, BLOCK_NOTE,
                          "This test did not check that a leader stays while it reaches a majority "
                          "(--stable does).");
-        else if (why != UNJUDGED_RECOVER && why != UNJUDGED_OVERLAP)
-            document_add(document, BLOCK_REMARK, "This test could not check that %s (%s).",
+        else if (reason != UNCHECKED_NEEDS_RECOVER && reason != UNCHECKED_NEEDS_OVERLAP)
+            document_add(document, BLOCK_NOTE, "This test could not check that %s (%s).",
                          property_info(property)->help,
-                         why == UNJUDGED_OWN && unjudged->own->in_report != NULL
-                             ? unjudged->own->in_report
-                             : unjudged_words(unjudged, why));
+                         reason == UNCHECKED_CUSTOM && unchecked->custom->report_text != NULL
+                             ? unchecked->custom->report_text
+                             : unchecked_text(unchecked, reason));
     }
 }
 
 /* ---- the four numbers ---- */
 
-static const char *number_title(enum summary_number number) {
-    static const char *const titles[SUMMARY_NUMBERS] = { "Failover time", "Downtime", "Split brain",
-                                                         "Lost writes" };
-    return titles[number];
+static const char *metric_title(enum summary_metric metric) {
+    static const char *const titles[SUMMARY_METRIC_COUNT] = { "Failover time", "Downtime",
+                                                              "Split brain", "Lost writes" };
+    return titles[metric];
 }
 
-static bool is_above_zero(const struct summary *summary, enum summary_number number) {
-    return summary_value(summary, number) > 0 ||
-           (number < SUMMARY_TIMES && summary->goes_on[number]);
+static bool is_above_zero(const struct summary *summary, enum summary_metric metric) {
+    return summary_value(summary, metric) > 0 ||
+           (metric < SUMMARY_TIME_METRIC_COUNT && summary->is_ongoing[metric]);
 }
 
-void sections_add_claims(struct document *document, const struct summary *summary,
-                         const struct trace_header *header) {
-    if (summary->is_split_timeless) {
-        document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
-                           "Two nodes claimed to lead at once, but the time in which both acted "
-                           "as the leader is 0.");
+void sections_add_overlap_note(struct document *document, const struct summary *summary,
+                               const struct trace_header *header) {
+    if (summary->is_split_instantaneous) {
+        document_add_with_tone(
+            document, BLOCK_PARAGRAPH, TONE_STRONG,
+            "Two nodes claimed to lead at once, but the time in which both acted "
+            "as the leader is 0.");
         return;
     }
 
     const bool is_split = is_above_zero(summary, SUMMARY_SPLIT_BRAIN);
-    if (summary->claimed_us == 0 || (is_split && !summary_hides_claims(summary)))
+    if (summary->claim_overlap_us == 0 || (is_split && !summary_has_excess_claims(summary)))
         return;
 
-    const char *meaning = phrases_of(header).harmless_claims;
+    const char *meaning = phrases_of(header).harmless_overlap;
     if (summary->split_brain_us == SUMMARY_UNMEASURED)
         meaning = "It is unknown whether both could commit.";
     else if (is_split)
         meaning = "Only the time in which both acted as the leader counts as split brain.";
-    document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s for %s. %s",
-                       summary->has_many_leaders ? "Two sides claimed to lead"
-                                                 : "Two nodes claimed to lead",
-                       summary_time(summary->claimed_us).data, meaning);
+    document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s for %s. %s",
+                           summary->has_many_leaders ? "Two sides claimed to lead"
+                                                     : "Two nodes claimed to lead",
+                           summary_time(summary->claim_overlap_us).data, meaning);
 }
 
-void sections_add_busy(struct document *document, enum block_kind kind,
-                       const struct summary *summary) {
+void sections_add_busy_note(struct document *document, enum block_kind kind,
+                            const struct summary *summary) {
     struct text busy = text_local(300);
     summary_describe_busy(summary, &busy);
-    if (busy.length == 0 || document->has_told_busy)
+    if (busy.length == 0 || document->has_busy_note)
         return;
 
-    document_add_toned(document, kind, TONE_OPEN, "%s", busy.data);
-    document->has_told_busy = true;
+    document_add_with_tone(document, kind, TONE_WARNING, "%s", busy.data);
+    document->has_busy_note = true;
 }
 
 /* One number, with a sentence that defines it. */
-static void add_number(struct document *document, const struct summary *summary,
-                       enum summary_number number, const char *title, const char *meaning) {
+static void add_metric(struct document *document, const struct summary *summary,
+                       enum summary_metric metric, const char *title, const char *meaning) {
     struct text value = text_local(100);
-    const struct short_text cell = summary_cell(summary, number);
-    const bool is_damage = number >= SUMMARY_SPLIT_BRAIN && is_above_zero(summary, number);
+    const struct short_text cell = summary_cell(summary, metric);
+    const bool is_damage = metric >= SUMMARY_SPLIT_BRAIN && is_above_zero(summary, metric);
     enum tone tone = is_damage ? TONE_BAD : TONE_PLAIN;
-    const bool is_measured = summary_value(summary, number) != SUMMARY_UNMEASURED;
+    const bool is_measured = summary_value(summary, metric) != SUMMARY_UNMEASURED;
 
-    if (!is_measured && number == SUMMARY_FAILOVER && summary_needed_no_failover(summary)) {
-        summary_describe_number(summary, number, &value);
-    } else if (!is_measured && number == SUMMARY_FAILOVER &&
+    if (!is_measured && metric == SUMMARY_FAILOVER && summary_needed_no_failover(summary)) {
+        summary_describe_metric(summary, metric, &value);
+    } else if (!is_measured && metric == SUMMARY_FAILOVER &&
                summary->leadership == LEADERSHIP_VACANT) {
         text_add(&value, cell.data);
     } else if (!is_measured) {
         text_add(&value, "not measured");
-        tone = TONE_OPEN;
-    } else if (number == SUMMARY_LOST_WRITES) {
+        tone = TONE_WARNING;
+    } else if (metric == SUMMARY_LOST_WRITES) {
         text_addf(&value, "%s of %s", cell.data, short_count(summary->acknowledged_writes).data);
-    } else if (summary->is_busy[number]) {
+    } else if (summary->is_busy[metric]) {
         text_addf(&value, "%s" SUMMARY_BUSY_MARK,
-                  summary_time(summary_value(summary, number)).data);
-        tone = is_damage ? TONE_BAD : TONE_OPEN;
-    } else if (summary->goes_on[number]) {
-        text_add(&value, summary_time(summary_value(summary, number)).data);
-    } else if (number == SUMMARY_SPLIT_BRAIN && summary->is_split_timeless) {
-        text_add(&value, "0 s"); /* sections_add_claims() says why that is not none */
+                  summary_time(summary_value(summary, metric)).data);
+        tone = is_damage ? TONE_BAD : TONE_WARNING;
+    } else if (summary->is_ongoing[metric]) {
+        text_add(&value, summary_time(summary_value(summary, metric)).data);
+    } else if (metric == SUMMARY_SPLIT_BRAIN && summary->is_split_instantaneous) {
+        text_add(&value, "0 s"); /* sections_add_overlap_note() says why that is not none */
     } else {
-        text_add(&value, summary_value(summary, number) == 0 ? "none" : cell.data);
+        text_add(&value, summary_value(summary, metric) == 0 ? "none" : cell.data);
     }
 
-    if (number < SUMMARY_TIMES && summary->goes_on[number])
-        text_add(&value, " (" SUMMARY_GOES_ON ")");
+    if (metric < SUMMARY_TIME_METRIC_COUNT && summary->is_ongoing[metric])
+        text_add(&value, " (" SUMMARY_ONGOING ")");
 
-    if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary)) {
+    if (metric == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary)) {
         text_add(&value, " so far");
-        tone = TONE_OPEN;
+        tone = TONE_WARNING;
     }
 
-    document_add_toned(document, BLOCK_NUMBER, tone, "%s\t%s\t%s", title, value.data, meaning);
+    document_add_with_tone(document, BLOCK_METRIC, tone, "%s\t%s\t%s", title, value.data, meaning);
 }
 
-void sections_add_numbers(struct document *document, const struct summary *summary,
+void sections_add_metrics(struct document *document, const struct summary *summary,
                           const struct trace_header *header) {
     const struct subject_report *report = subject_report_of(header->subject);
     const struct report_phrases phrases = phrases_of(header);
-    const enum summary_number end = phrases.omits_lost_writes ? SUMMARY_TIMES : SUMMARY_NUMBERS;
-    for (enum summary_number number = 0; number < end; number++)
-        add_number(document, summary, number, number_title(number), phrases.definition[number]);
+    const enum summary_metric end =
+        phrases.omits_lost_writes ? SUMMARY_TIME_METRIC_COUNT : SUMMARY_METRIC_COUNT;
+    for (enum summary_metric metric = 0; metric < end; metric++)
+        add_metric(document, summary, metric, metric_title(metric), phrases.definition[metric]);
 
-    const struct summary of_app = summary_of_app(summary);
+    const struct summary app_summary = summary_of_app(summary);
     if (summary->app.is_measured)
-        add_number(
-            document, &of_app, SUMMARY_DOWNTIME, "App downtime",
+        add_metric(
+            document, &app_summary, SUMMARY_DOWNTIME, "App downtime",
             "The total time in which the application was not served, or was below its baseline.");
 
     struct text jobs = text_local(100);
@@ -215,42 +217,42 @@ void sections_add_numbers(struct document *document, const struct summary *summa
         document_add(document, BLOCK_PARAGRAPH, "The application had %s.",
                      jobs.data + strlen(" and "));
 
-    sections_add_busy(document, BLOCK_PARAGRAPH, summary);
+    sections_add_busy_note(document, BLOCK_PARAGRAPH, summary);
     if (report->add_notes != NULL)
         report->add_notes(document, summary, header);
     else
-        sections_add_claims(document, summary, header);
+        sections_add_overlap_note(document, summary, header);
 }
 
-void sections_add_store_numbers(struct document *document, const struct summary *store,
+void sections_add_store_metrics(struct document *document, const struct summary *store,
                                 const struct trace_header *header) {
     const struct report_phrases phrases = phrases_of(header);
 
     document_add(document, BLOCK_HEADING, "The store itself");
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        add_number(document, store, number, number_title(number), phrases.store_definition[number]);
+    for (enum summary_metric metric = 0; metric < SUMMARY_METRIC_COUNT; metric++)
+        add_metric(document, store, metric, metric_title(metric), phrases.store_definition[metric]);
 
     if (store->lost_writes == SUMMARY_UNMEASURED)
         document_add(document, BLOCK_PARAGRAPH, "Whether the store lost writes was not checked.");
 }
 
-void sections_add_numbers_line(struct document *document, const struct summary *summary,
+void sections_add_metrics_line(struct document *document, const struct summary *summary,
                                const struct trace_header *header) {
     struct text line = text_local(300);
     summary_describe(summary, SUMMARY_WITH_LOST, &line);
-    document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s", line.data);
-    sections_add_busy(document, BLOCK_PARAGRAPH, summary);
-    sections_add_claims(document, summary, header);
+    document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG, "%s", line.data);
+    sections_add_busy_note(document, BLOCK_PARAGRAPH, summary);
+    sections_add_overlap_note(document, summary, header);
 }
 
-void sections_define_numbers(struct document *document, const struct trace_header *header) {
+void sections_define_metrics(struct document *document, const struct trace_header *header) {
     const struct report_phrases phrases = phrases_of(header);
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++)
-        document_add(document, BLOCK_TERM, "%s\t%s", number_title(number),
-                     phrases.definition[number]);
+    for (enum summary_metric metric = 0; metric < SUMMARY_METRIC_COUNT; metric++)
+        document_add(document, BLOCK_TERM, "%s\t%s", metric_title(metric),
+                     phrases.definition[metric]);
 
     if (phrases.precision != NULL)
-        document_add(document, BLOCK_REMARK, "%s", phrases.precision);
+        document_add(document, BLOCK_NOTE, "%s", phrases.precision);
 }
 
 /* ---- the course of a run ---- */
@@ -266,16 +268,16 @@ void sections_add_timeline(struct document *document, const struct run_record *r
                        (struct timeline_window){ &record->timeline, record->from_us, until_us });
     if (record->from_us > 0)
         document_add(
-            document, BLOCK_REMARK,
+            document, BLOCK_NOTE,
             "The beginning of the run no longer fitted into the memory (--set memory). The "
             "four numbers include it, but the timeline and the story do not.");
 }
 
 /* Adds a row in the place of the items that a list has dropped, if that is before item `index`. */
 static void add_gap(struct document *document, const struct record_list *list, int index) {
-    if (index == RECORD_LIST_MAX / 2 && list->left_out > 0)
+    if (index == RECORD_LIST_MAX / 2 && list->dropped_count > 0)
         document_add(document, BLOCK_ROW, "…\t%s rows are left out here.",
-                     short_count(list->left_out).data);
+                     short_count(list->dropped_count).data);
 }
 
 /* Is it an expectation that was not met, or a violation that nobody asked for? */
@@ -295,15 +297,16 @@ void sections_add_actions(struct document *document, const struct run_record *re
     document_add(document, BLOCK_LOG, ">Time\tCommand or check\t~What it did");
     for (int i = 0; i < count; i++) {
         const struct command *command = &action[i].command;
-        struct text words = text_local(600), effect = text_local(600);
+        struct text description = text_local(600), effect = text_local(600);
         enum tone tone = is_failure(&action[i]) ? TONE_BAD : TONE_PLAIN;
 
         if (action[i].kind == EVENT_COMMAND) {
-            caption_name_command(command, &record->header, &words);
+            caption_add_command_name(command, &record->header, &description);
             tone = command_disturbs(command) ? TONE_STRONG : TONE_PLAIN;
-            caption_command(command, run_record_scene(record, i), &record->header, &effect);
+            caption_describe_command(command, run_record_context(record, i), &record->header,
+                                     &effect);
         } else {
-            event_describe(&action[i], &record->header.elect, &words);
+            event_describe(&action[i], &record->header.elect, &description);
         }
 
         if (action[i].kind == EVENT_VIOLATION && action[i].property < PROPERTY_COUNT)
@@ -311,20 +314,21 @@ void sections_add_actions(struct document *document, const struct run_record *re
                       phrases_of(&record->header).check[action[i].property]);
 
         add_gap(document, &record->actions, i);
-        document_add_toned(document, BLOCK_ROW, tone, "%s\t%s\t%s",
-                           words_moment(action[i].t_us).data, words.data, effect.data);
+        document_add_with_tone(document, BLOCK_ROW, tone, "%s\t%s\t%s",
+                               compact_timestamp(action[i].t_us).data, description.data,
+                               effect.data);
     }
 }
 
-static enum tone step_tone(const struct story_step *step) {
-    if (story_step_has(step, IS_ALARMING))
+static enum tone step_tone(const struct incident_step *step) {
+    if (incident_step_has(step, IS_HIGHLIGHTED))
         return TONE_BAD;
-    return story_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
+    return incident_step_is_cause(step) ? TONE_STRONG : TONE_PLAIN;
 }
 
-static void add_story(struct document *document, const struct run_record *record) {
+static void add_incident(struct document *document, const struct run_record *record) {
     int count;
-    const struct story_step *step = run_record_steps(record, &count);
+    const struct incident_step *step = run_record_steps(record, &count);
     if (count == 0) {
         document_add(document, BLOCK_PARAGRAPH, "There is nothing to tell.");
         return;
@@ -332,17 +336,18 @@ static void add_story(struct document *document, const struct run_record *record
 
     document_add_text(document, BLOCK_LOG, TONE_PLAIN, ">Time\tWhat happened");
     for (int i = 0; i < count; i++) {
-        struct text words = text_local(STORY_SENTENCE_BYTES);
+        struct text description = text_local(INCIDENT_SENTENCE_BYTES);
         add_gap(document, &record->steps, i);
-        story_step_describe(&step[i], STORY_WHOLE, &words);
-        if (step[i].kind == STORY_REFUSED)
-            text_add(&words, " (the resource is a simulated store to which each leader writes)");
-        document_add_toned(document, BLOCK_ROW, step_tone(&step[i]), "%s\t%s",
-                           words_moment(step[i].t_us).data, words.data);
+        incident_step_describe(&step[i], INCIDENT_FULL, &description);
+        if (step[i].kind == INCIDENT_WRITE_REFUSED)
+            text_add(&description,
+                     " (the resource is a simulated store to which each leader writes)");
+        document_add_with_tone(document, BLOCK_ROW, step_tone(&step[i]), "%s\t%s",
+                               compact_timestamp(step[i].t_us).data, description.data);
     }
 }
 
-void sections_add_course(struct document *document, const struct run_record *record) {
+void sections_add_history(struct document *document, const struct run_record *record) {
     document_add(document, BLOCK_HEADING, "Timeline");
     sections_add_timeline(document, record, record->timeline.end_us);
 
@@ -350,13 +355,13 @@ void sections_add_course(struct document *document, const struct run_record *rec
     sections_add_actions(document, record);
 
     document_add(document, BLOCK_HEADING, "Story");
-    add_story(document, record);
+    add_incident(document, record);
 }
 
-void sections_add_folded_course(struct document *document, const struct run_record *record) {
+void sections_add_folded_history(struct document *document, const struct run_record *record) {
     document_add(document, BLOCK_FOLD, "What was done, and the story");
     sections_add_actions(document, record);
-    add_story(document, record);
+    add_incident(document, record);
     document_add(document, BLOCK_FOLD_END, "%s", "");
 }
 
@@ -366,7 +371,7 @@ void sections_add_folded_course(struct document *document, const struct run_reco
 static void add_value(const struct trace_header *header, enum setting setting, struct text *out) {
     struct text line = text_local(COMMAND_LINE_BYTES);
     struct settings settings;
-    settings_of_run(header, &settings);
+    settings_from_header(header, &settings);
     if (!settings_have(&settings, setting) || phrases_of(header).setting[setting] == NULL)
         return;
 
@@ -388,7 +393,7 @@ void sections_add_setting_rows(struct document *document, const struct trace_hea
         struct text value = text_local(COMMAND_LINE_BYTES);
         add_value(header, setting, &value);
         if (value.length > 0)
-            document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_word(setting), value.data,
+            document_add(document, BLOCK_ROW, "%s\t%s\t%s", setting_name(setting), value.data,
                          phrases_of(header).setting[setting]);
     }
 }

@@ -156,7 +156,7 @@ static void put_block(struct cursor *self, const struct block *block) {
         put_wrapped(self, 0, "", block->text);
         break;
     case BLOCK_VERDICT:
-    case BLOCK_NUMBER:
+    case BLOCK_METRIC:
     case BLOCK_TERM:
         put(self, block->cell[0]);
         if (self->col > 0)
@@ -170,7 +170,7 @@ static void put_block(struct cursor *self, const struct block *block) {
             end_line(self);
         put_wrapped(self, 0, "", block->text);
         break;
-    case BLOCK_REMARK:
+    case BLOCK_NOTE:
         put_wrapped(self, INDENT_COLS, "", block->text);
         break;
     case BLOCK_ITEM:

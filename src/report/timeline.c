@@ -19,15 +19,15 @@ void timeline_init(struct timeline *self, const struct trace_header *header) {
     memset(self, 0, sizeof *self);
     self->header = header;
     self->bin_us = FIRST_BIN_US;
-    self->term_word = "term";
+    self->term_name = "term";
     self->names.count = header->elect.nodes;
     for (uint8_t node = 0; node < self->names.count; node++)
-        text_copy(self->names.of[node], NAME_BYTES, node_name(node));
+        text_copy(self->names.name[node], NAME_BYTES, node_name(node));
 }
 
 void timeline_add_time(const struct timeline *self, int64_t t_us, struct text *out) {
     if (self->header != NULL) {
-        text_add(out, words_moment(t_us).data);
+        text_add(out, compact_timestamp(t_us).data);
         return;
     }
 
@@ -46,9 +46,9 @@ void timeline_free(struct timeline *self) {
     free(self->marks.data);
 }
 
-const struct lane_stretch *timeline_stretches(const struct timeline *self, int lane, int *count) {
+const struct lane_interval *timeline_intervals(const struct timeline *self, int lane, int *count) {
     /* Nothing is ever taken from the front of these buffers, so their items begin at `data`. */
-    *count = (int)(buffer_bytes(&self->lane[lane]) / sizeof(struct lane_stretch));
+    *count = (int)(buffer_bytes(&self->lane[lane]) / sizeof(struct lane_interval));
     return (const void *)self->lane[lane].data;
 }
 
@@ -61,82 +61,82 @@ const struct timeline_mark *timeline_marks(const struct timeline *self, int *cou
 
 /* Joins neighbours that are both shorter than grain_us, or joined already, into one stretch of
  * LANE_MIXED.  The last stretch still grows, and is left alone.  Returns the new count. */
-static int join_short_stretches(struct lane_stretch *stretch, int count, int64_t grain_us) {
-    int kept = 0;
+static int merge_short_intervals(struct lane_interval *interval, int count, int64_t grain_us) {
+    int new_count = 0;
     bool follows_short = false;
 
     for (int i = 0; i < count; i++) {
         const bool is_short =
-            i + 1 < count && (stretch[i].state == LANE_MIXED ||
-                              stretch[i + 1].from_us - stretch[i].from_us < grain_us);
+            i + 1 < count && (interval[i].state == LANE_MIXED ||
+                              interval[i + 1].from_us - interval[i].from_us < grain_us);
         if (is_short && follows_short)
-            stretch[kept - 1].state = LANE_MIXED;
+            interval[new_count - 1].state = LANE_MIXED;
         else
-            stretch[kept++] = stretch[i];
+            interval[new_count++] = interval[i];
         follows_short = is_short;
     }
 
-    return kept;
+    return new_count;
 }
 
-void timeline_set(struct timeline *self, int lane, struct lane_stretch stretch) {
+void timeline_set(struct timeline *self, int lane, struct lane_interval interval) {
     struct buffer *buffer = &self->lane[lane];
-    struct lane_stretch *all = (void *)buffer->data;
-    int count = (int)(buffer_bytes(buffer) / sizeof stretch);
+    struct lane_interval *all = (void *)buffer->data;
+    int count = (int)(buffer_bytes(buffer) / sizeof interval);
 
     /* A stretch that has lasted no time is replaced. */
-    if (count > 0 && stretch.from_us <= all[count - 1].from_us)
-        stretch.from_us = all[--count].from_us;
-    for (int64_t grain_us = 1; count == TIMELINE_STRETCHES_MAX ||
-                               (grain_us > 1 && count > TIMELINE_STRETCHES_MAX * 3 / 4);
+    if (count > 0 && interval.from_us <= all[count - 1].from_us)
+        interval.from_us = all[--count].from_us;
+    for (int64_t grain_us = 1; count == TIMELINE_INTERVALS_MAX ||
+                               (grain_us > 1 && count > TIMELINE_INTERVALS_MAX * 3 / 4);
          grain_us *= 2)
-        count = join_short_stretches(all, count, grain_us);
-    buffer->end = (size_t)count * sizeof stretch;
+        count = merge_short_intervals(all, count, grain_us);
+    buffer->end = (size_t)count * sizeof interval;
 
-    const struct lane_stretch last = count > 0 ? all[count - 1] : (struct lane_stretch){ 0 };
-    if (last.state != stretch.state || last.detail != stretch.detail)
-        self->lacks_memory |= !buffer_add(buffer, &stretch, sizeof stretch);
+    const struct lane_interval last = count > 0 ? all[count - 1] : (struct lane_interval){ 0 };
+    if (last.state != interval.state || last.detail != interval.detail)
+        self->is_out_of_memory |= !buffer_add(buffer, &interval, sizeof interval);
 }
 
 /* ---- marks ---- */
 
 /* Lets each mark stand for the marks of its kind that follow it within grain_us.  Returns the new
  * count. */
-static int join_close_marks(struct timeline_mark *mark, int count, int64_t grain_us) {
+static int merge_close_marks(struct timeline_mark *mark, int count, int64_t grain_us) {
     struct timeline_mark *last[MARK_FAILURE + 1] = { NULL };
-    int kept = 0;
+    int new_count = 0;
 
     for (int i = 0; i < count; i++) {
         struct timeline_mark *earlier = last[mark[i].kind];
         if (earlier != NULL && mark[i].t_us - earlier->t_us < grain_us) {
-            earlier->others += 1 + mark[i].others;
+            earlier->merged_count += 1 + mark[i].merged_count;
         } else {
-            mark[kept] = mark[i];
-            last[mark[kept].kind] = &mark[kept];
-            kept++;
+            mark[new_count] = mark[i];
+            last[mark[new_count].kind] = &mark[new_count];
+            new_count++;
         }
     }
 
-    return kept;
+    return new_count;
 }
 
 void timeline_add_mark(struct timeline *self, int64_t t_us, enum mark_kind kind,
                        const char *label) {
     static const char ellipsis[] = "…";
     struct timeline_mark mark = { .t_us = t_us, .kind = kind };
-    struct text text = text_in(mark.label, sizeof mark.label - strlen(ellipsis));
+    struct text text = text_init(mark.label, sizeof mark.label - strlen(ellipsis));
     text_addf(&text, "%s", label);
-    if (text.cut)
+    if (text.truncated)
         memcpy(mark.label + text.length, ellipsis, sizeof ellipsis);
 
     int count = (int)(buffer_bytes(&self->marks) / sizeof mark);
     if (count == TIMELINE_MARKS_MAX) {
         for (int64_t grain_us = 1; count > TIMELINE_MARKS_MAX * 3 / 4; grain_us *= 2)
-            count = join_close_marks((void *)self->marks.data, count, grain_us);
+            count = merge_close_marks((void *)self->marks.data, count, grain_us);
         self->marks.end = (size_t)count * sizeof mark;
     }
 
-    self->lacks_memory |= !buffer_add(&self->marks, &mark, sizeof mark);
+    self->is_out_of_memory |= !buffer_add(&self->marks, &mark, sizeof mark);
 }
 
 /* ---- writes ---- */
@@ -210,13 +210,14 @@ static struct timeline_window longest_unseen(const struct timeline *self, int64_
     struct timeline_window best = { self, 0, 0 };
 
     for (int lane = TIMELINE_DOWNTIME; lane <= TIMELINE_SPLIT_BRAIN; lane++) {
-        int stretches;
-        const struct lane_stretch *stretch = timeline_stretches(self, lane, &stretches);
+        int interval_count;
+        const struct lane_interval *interval = timeline_intervals(self, lane, &interval_count);
 
-        for (int i = 0; i < stretches; i++) {
-            const int64_t from_us = stretch[i].from_us;
-            const int64_t until_us = i + 1 < stretches ? stretch[i + 1].from_us : self->end_us;
-            if (stretch[i].state != LANE_NONE && until_us - from_us < below_us &&
+        for (int i = 0; i < interval_count; i++) {
+            const int64_t from_us = interval[i].from_us;
+            const int64_t until_us =
+                i + 1 < interval_count ? interval[i + 1].from_us : self->end_us;
+            if (interval[i].state != LANE_NONE && until_us - from_us < below_us &&
                 until_us - from_us > best.until_us - best.from_us &&
                 !is_shown(chosen, count, from_us))
                 best = (struct timeline_window){ self, from_us, until_us };

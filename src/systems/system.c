@@ -56,7 +56,7 @@
 #include "systems/workload/service.h"
 #include "systems/workload/workload.h"
 
-enum { FRAMES_AT_ONCE = 64, LINES_AT_ONCE = 1024 };
+enum { FRAME_BATCH_MAX = 64, LINE_BATCH_MAX = 1024 };
 
 /* The cluster's lock guards all that changes. */
 struct system {
@@ -67,7 +67,7 @@ struct system {
     uint8_t nodes;
 
     struct members members;
-    struct network network;
+    struct virtual_network network;
     struct workload workload;
     struct startup startup;
     struct actions actions;
@@ -75,20 +75,21 @@ struct system {
     struct log_scanner logs;
     struct log_follower follower;
     struct impact_counter impacts;
-    bool has_work; /* otherwise `service` is all zero */
+    bool has_work_patterns; /* otherwise `service` is all zero */
     struct job_history app_jobs;
     struct service service;
 
     bool has_input[SANDBOXES_MAX]; /* there may be frames or lines of it */
-    bool names_leaders;            /* the state command has named a leader at least once */
-    int64_t tick_us;               /* the next */
-    int64_t paused_ns;             /* since; 0: time passes */
-    int64_t zero_us; /* the time of day at cluster time 0, by the last note; 0: none yet */
+    bool reports_leaders;          /* the state command has named a leader at least once */
+    int64_t next_tick_us;          /* the next */
+    int64_t paused_since_ns;       /* since; 0: time passes */
+    int64_t
+        wall_clock_origin_us; /* the time of day at cluster time 0, by the last note; 0: none yet */
 };
 
 /* Returns the system that contains this ring. */
-static struct system *system_of(struct ring *ring) {
-    return (struct system *)((char *)ring - offsetof(struct system, host.sim.ring));
+static struct system *system_of(struct network *ring) {
+    return (struct system *)((char *)ring - offsetof(struct system, host.sim.network));
 }
 
 /* Is there space in this step for the events of one more frame, line or tick?
@@ -99,7 +100,7 @@ static bool has_event_space(const struct system *self) {
 }
 
 /* Ends the run, unless `err` is ERR_NONE or it has ended already. */
-static void break_off(struct system *self, enum err err, const struct err_info *info) {
+static void abort_run(struct system *self, enum err err, const struct err_info *info) {
     if (err == ERR_NONE || self->base.broken)
         return;
 
@@ -112,8 +113,9 @@ static void break_off(struct system *self, enum err err, const struct err_info *
 
 /* Forwards some of a member's frames.  Returns true if there may be more. */
 static bool send_frames(struct system *self, uint8_t from) {
-    for (int i = 0; i < FRAMES_AT_ONCE && has_event_space(self); i++) {
-        if (!network_forward(&self->network, from, workload_leaders_apart(&self->workload)))
+    for (int i = 0; i < FRAME_BATCH_MAX && has_event_space(self); i++) {
+        if (!virtual_network_forward(&self->network, from,
+                                     workload_separated_leaders(&self->workload)))
             return false;
     }
 
@@ -128,55 +130,56 @@ static void on_state(struct system *self, uint8_t id, const char *text) {
         return;
 
     if (!text_equal(state_line_role(&line), self->host.node[id].reported.role))
-        workload_role_changes(&self->workload, id);
+        workload_on_role_change(&self->workload, id);
 
-    const bool is_of_store = set_has(self->service.store, id);
-    self->names_leaders |= line.has_leader && !is_of_store;
-    const bool has_changed = is_of_store
-                                 ? service_take_store_state(&self->service, id, &line)
-                                 : state_line_report(&self->host, id, &line, self->names_leaders);
+    const bool is_store_node = set_has(self->service.store, id);
+    self->reports_leaders |= line.has_leader && !is_store_node;
+    const bool has_changed = is_store_node
+                                 ? service_handle_store_state(&self->service, id, &line)
+                                 : state_line_report(&self->host, id, &line, self->reports_leaders);
     if (!self->startup.is_ready)
-        startup_follow_leader(&self->startup);
-    else if (has_changed && set_is_empty(workload_leaders_apart(&self->workload)))
-        workload_want_read(&self->workload);
+        startup_track_leader(&self->startup);
+    else if (has_changed && set_is_empty(workload_separated_leaders(&self->workload)))
+        workload_request_read(&self->workload);
 }
 
 /* Hands a member's line to the part that it is for.  One that nobody knows is an error. */
 static void on_line(struct system *self, uint8_t id, const char *line) {
-    if (startup_take_line(&self->startup, id, line))
+    if (startup_handle_line(&self->startup, id, line))
         return;
-    if (self->has_work && service_take_line(&self->service, id, line))
+    if (self->has_work_patterns && service_handle_line(&self->service, id, line))
         return;
-    if (actions_take_line(&self->actions, id, line))
+    if (actions_handle_line(&self->actions, id, line))
         return;
-    if (fencing_take_line(&self->fencing, id, line))
+    if (fencing_handle_line(&self->fencing, id, line))
         return;
-    if (impact_counter_take_line(&self->impacts, id, line))
+    if (impact_counter_handle_line(&self->impacts, id, line))
         return;
-    if (workload_take_member_line(&self->workload, id, line))
+    if (workload_handle_member_line(&self->workload, id, line))
         return;
 
     const char *rest = line + strcspn(line, " ");
-    if (text_starts(line, "state ")) {
-        on_state(self, id, actions_delay_start(&self->actions) ? ROLE_NAME_STARTING : rest);
+    if (text_starts_with(line, "state ")) {
+        on_state(self, id, actions_has_pending_setup(&self->actions) ? ROLE_NAME_STARTING : rest);
         return;
     }
 
     struct text text = text_local(EVENT_TEXT_BYTES);
     text_addf(&text, "%s%s", node_name(id), rest);
-    if (text_starts(line, "note "))
-        ring_note(&self->host.sim.ring, NOTE_REMARK, text.data);
-    else if (text_starts(line, "warning "))
-        ring_note(&self->host.sim.ring, NOTE_WARNING, text.data);
+    if (text_starts_with(line, "note "))
+        network_note(&self->host.sim.network, NOTE_PLAIN, text.data);
+    else if (text_starts_with(line, "warning "))
+        network_note(&self->host.sim.network, NOTE_WARNING, text.data);
     else
         host_error(&self->host, id, text.data);
 }
 
 /* Is there anything to be taken from this member now?  A copy of a service that is paused has to
  * hand over what it printed just before. */
-static bool is_heard(const struct system *self, uint8_t id) {
-    const struct ring *ring = &self->host.sim.ring;
-    return ring_runs(ring, id) || (ring->node[id].alive && set_has(self->service.copies, id));
+static bool should_read_from(const struct system *self, uint8_t id) {
+    const struct network *ring = &self->host.sim.network;
+    return network_is_running(ring, id) ||
+           (ring->node[id].alive && set_has(self->service.instances, id));
 }
 
 /* Takes a member's frames and lines, and ends its life if it has exited.  Returns true if there
@@ -186,19 +189,21 @@ static bool receive(struct system *self, uint8_t id) {
 
     /* The last frames of a member go out before its exit is noticed: if its process has ended
      * and frames may be left, come back for them first. */
-    if (ring_runs(&host->sim.ring, id) && send_frames(self, id) && host->node[id].process.pid == 0)
+    if (network_is_running(&host->sim.network, id) && send_frames(self, id) &&
+        host->node[id].process.pid == 0)
         return true;
 
     for (int i = 0;; i++) {
         struct text text = text_local(300);
         const char *line;
         size_t length;
-        if (i == LINES_AT_ONCE || !has_event_space(self) || !service_has_space(&self->service))
+        if (i == LINE_BATCH_MAX || !has_event_space(self) || !service_has_space(&self->service))
             return true;
 
-        /* PROCESS_ENDED comes only after all its lines were taken. */
-        const enum process_read got = process_read_line(&host->node[id].process, &line, &length);
-        if (got == PROCESS_ENDED)
+        /* PROCESS_EXITED comes only after all its lines were taken. */
+        const enum process_read_result got =
+            process_read_line(&host->node[id].process, &line, &length);
+        if (got == PROCESS_EXITED)
             break;
         if (got != PROCESS_LINE)
             return false;
@@ -208,42 +213,43 @@ static bool receive(struct system *self, uint8_t id) {
     }
 
     struct err_info info;
-    break_off(self,
-              members_take_exit(&self->members, id, startup_is_under_way(&self->startup), &info),
-              &info);
+    abort_run(
+        self,
+        members_handle_exit(&self->members, id, startup_is_in_progress(&self->startup), &info),
+        &info);
     return false;
 }
 
-/* Does the sandbox CLIENT_OUTSIDE or OUTSIDE_APP run? */
-static bool runs_outside(const struct system *self, uint8_t id) {
-    return id == OUTSIDE_APP ? self->startup.application.stage == APPLICATION_RUNS
-                             : self->setup->has_outside_client;
+/* Does the sandbox CLIENT_EXTERNAL or EXTERNAL_APP run? */
+static bool is_external_running(const struct system *self, uint8_t id) {
+    return id == EXTERNAL_APP ? self->startup.application.stage == APPLICATION_RUNNING
+                              : self->setup->has_external_client;
 }
 
 /* Takes the frames and lines of such a sandbox.  Returns true if there may be more. */
-static bool receive_outside(struct system *self, uint8_t id) {
+static bool receive_external(struct system *self, uint8_t id) {
     struct process *process = members_process(&self->members, id);
-    const char *name = id == OUTSIDE_APP ? "application's sandbox" : "outside client";
+    const char *name = id == EXTERNAL_APP ? "application's sandbox" : "outside client";
     bool has_frames = true;
-    for (int i = 0; i < FRAMES_AT_ONCE && has_frames; i++)
-        has_frames = network_forward_outside(&self->network, id);
+    for (int i = 0; i < FRAME_BATCH_MAX && has_frames; i++)
+        has_frames = virtual_network_forward_external(&self->network, id);
 
-    for (int i = 0; i < LINES_AT_ONCE && has_event_space(self); i++) {
+    for (int i = 0; i < LINE_BATCH_MAX && has_event_space(self); i++) {
         struct text text = text_local(300);
         struct err_info info;
         const char *line;
         size_t length;
-        const enum process_read got = process_read_line(process, &line, &length);
-        if (got == PROCESS_ENDED)
-            break_off(self, err_describe(&info, ERR_UNSUPPORTED, "the %s has ended", name), &info);
+        const enum process_read_result got = process_read_line(process, &line, &length);
+        if (got == PROCESS_EXITED)
+            abort_run(self, err_describe(&info, ERR_UNSUPPORTED, "the %s has ended", name), &info);
         if (got != PROCESS_LINE)
             return has_frames;
 
         text_add_n(&text, line, length);
-        if (id == OUTSIDE_APP)
-            application_take_line(&self->startup.application, text.data, self->startup.is_ready);
+        if (id == EXTERNAL_APP)
+            application_handle_line(&self->startup.application, text.data, self->startup.is_ready);
         else
-            (void)workload_take_client_line(&self->workload, CLIENT_OUTSIDE, text.data);
+            (void)workload_handle_client_line(&self->workload, CLIENT_EXTERNAL, text.data);
     }
 
     return true;
@@ -254,29 +260,29 @@ static bool receive_outside(struct system *self, uint8_t id) {
 /* Logs use the time of day, the trace uses cluster time, which can pause.  A note relates the two
  * at the start and whenever they have drifted apart. */
 static void note_time_of_day(struct system *self) {
-    enum { SLIP_US = 100000 };
+    enum { DRIFT_MAX_US = 100000 };
     struct text date = text_local(32), time = text_local(32);
-    const int64_t day_us = sys_day_us(),
-                  moved_us = day_us - self->host.sim.ring.now_us - self->zero_us;
+    const int64_t day_us = sys_wall_clock_us(),
+                  drift_us = day_us - self->host.sim.network.now_us - self->wall_clock_origin_us;
     /* Without a folder for the logs they are not kept, and need no note. */
-    if (self->setup->log_folder[0] == '\0' || llabs(moved_us) < SLIP_US)
+    if (self->setup->log_folder[0] == '\0' || llabs(drift_us) < DRIFT_MAX_US)
         return;
 
-    self->zero_us += moved_us;
+    self->wall_clock_origin_us += drift_us;
     calendar_add_date(&date, day_us, DATE_WITH_YEAR);
     calendar_add_time(&time, day_us, 3);
-    ring_note(&self->host.sim.ring, NOTE_TIME,
-              text_temp("the time is %sT%sZ", date.data, time.data));
+    network_note(&self->host.sim.network, NOTE_TIME,
+                 text_temp("the time is %sT%sZ", date.data, time.data));
 }
 
 /* Lets the actions do what is due.  If a step that runs once has failed, that ends the run. */
 static void tick_actions(struct system *self) {
     actions_tick(&self->actions);
     if (self->actions.failure.text[0] != '\0')
-        break_off(self, ERR_USAGE, &self->actions.failure);
-    if (self->actions.has_acted && !self->startup.owes_switchover)
-        workload_want_read(&self->workload);
-    self->actions.has_acted = false;
+        abort_run(self, ERR_USAGE, &self->actions.failure);
+    if (self->actions.has_finished_action && !self->startup.is_switchover_pending)
+        workload_request_read(&self->workload);
+    self->actions.has_finished_action = false;
 
     while (!set_is_empty(self->actions.to_shut_down))
         members_shut_down(&self->members, set_pop(&self->actions.to_shut_down));
@@ -285,7 +291,7 @@ static void tick_actions(struct system *self) {
 /* Does what is due ten times a second: reports on the clients, checks whether the cluster has
  * started, and asks the members for their next writes and reads. */
 static void tick(struct system *self) {
-    struct ring *ring = &self->host.sim.ring;
+    struct network *ring = &self->host.sim.network;
     struct err_info info;
     note_time_of_day(self);
     tick_actions(self);
@@ -293,12 +299,12 @@ static void tick(struct system *self) {
     workload_compare(&self->workload);
 
     const bool was_ready = self->startup.is_ready;
-    break_off(self, startup_tick(&self->startup, &info), &info);
+    abort_run(self, startup_tick(&self->startup, &info), &info);
     if (self->startup.is_ready && !was_ready)
         log_scanner_start(&self->logs);
 
-    self->tick_us = clients_next_tick_us(ring->now_us, self->startup.is_ready);
-    const bool ends_second = self->tick_us % US_PER_S < WRITE_EVERY_US;
+    self->next_tick_us = clients_next_tick_us(ring->now_us, self->startup.is_ready);
+    const bool ends_second = self->next_tick_us % US_PER_S < WRITE_EVERY_US;
 
     /* Of those that may read, these are the clients that are to begin now. */
     const struct node_set reads = workload_next_reads(&self->workload);
@@ -306,12 +312,12 @@ static void tick(struct system *self) {
     /* Clients write once no member is starting, and always after READY: while a cluster forms,
      * nothing is promised.  The tick of READY itself is left to a fault at time 0. */
     const bool writes =
-        self->setup->has_clients && !self->startup.owes_switchover &&
+        self->setup->has_clients && !self->startup.is_switchover_pending &&
         (self->startup.is_ready ? was_ready
                                 : set_is_empty(query_with_role(&self->host, ROLE_NAME_STARTING)));
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!ring_runs(ring, id))
+        if (!network_is_running(ring, id))
             continue;
 
         if (writes)
@@ -326,11 +332,11 @@ static void tick(struct system *self) {
             log_scanner_trimmed(&self->logs, id);
     }
 
-    if (writes && self->setup->has_outside_client)
-        workload_drive_client(&self->workload, CLIENT_OUTSIDE, self->startup.is_ready);
+    if (writes && self->setup->has_external_client)
+        workload_drive_client(&self->workload, CLIENT_EXTERNAL, self->startup.is_ready);
 
-    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
-        if (!runs_outside(self, id))
+    for (uint8_t id = CLIENT_EXTERNAL; id < SANDBOXES_MAX; id++) {
+        if (!is_external_running(self, id))
             continue;
 
         self->has_input[id] |= members_process(&self->members, id)->out < 0;
@@ -342,57 +348,57 @@ static void tick(struct system *self) {
 /* ---- the thread ---- */
 
 /* Freezes the members that are paused, or all while the clock is stopped, and thaws the others. */
-static void freeze(struct ring *ring) {
+static void sync_frozen(struct network *ring) {
     struct system *self = system_of(ring);
-    /* The pacer is also paused before time begins, which must not freeze the members.  paused_ns
-     * lets work() tell afterwards how long the pause was. */
-    const bool paused = self->base.begun && self->base.pacer.paused;
-    if (paused && self->paused_ns == 0)
-        self->paused_ns = sys_real_ns();
+    /* The pacer is also paused before time begins, which must not freeze the members.
+     * paused_since_ns lets do_pending_work() tell afterwards how long the pause was. */
+    const bool paused = self->base.has_started && self->base.pacer.paused;
+    if (paused && self->paused_since_ns == 0)
+        self->paused_since_ns = sys_real_ns();
 
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (ring->node[id].alive)
             members_freeze(&self->members, id, paused || ring->node[id].paused);
     }
 
-    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
-        if (runs_outside(self, id))
+    for (uint8_t id = CLIENT_EXTERNAL; id < SANDBOXES_MAX; id++) {
+        if (is_external_running(self, id))
             members_freeze(&self->members, id, paused);
     }
 }
 
 /* Does all that is due: the tick, frames that arrive, and what the members have sent.  Returns
  * how long to wait for the next round, in nanoseconds. */
-static int64_t work(struct system *self) {
+static int64_t do_pending_work(struct system *self) {
     struct cluster *cluster = &self->base;
     struct sim *sim = &self->host.sim;
     bool more = false;
-    freeze(&sim->ring);
+    sync_frozen(&sim->network);
     if (cluster->pacer.paused)
         return 1000 * WRITE_EVERY_US;
     /* The factors of 1000 here turn microseconds into nanoseconds.  A pause of over a second is
      * noted. */
-    if (self->paused_ns != 0 && sys_real_ns() - self->paused_ns > 1000 * US_PER_S)
-        ring_note(&self->host.sim.ring, NOTE_REMARK,
-                  "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
+    if (self->paused_since_ns != 0 && sys_real_ns() - self->paused_since_ns > 1000 * US_PER_S)
+        network_note(&self->host.sim.network, NOTE_PLAIN,
+                     "the nodes' own clocks kept running meanwhile, so timeouts may have expired");
 
-    self->paused_ns = 0;
+    self->paused_since_ns = 0;
 
     /* A command of `ringleader exec` may do as much harm as a fault. */
     while (has_event_space(self) && members_emit_exec(&self->members))
-        workload_want_read(&self->workload);
+        workload_request_read(&self->workload);
 
-    network_note_resets(&self->network);
-    const int64_t search_us = log_scanner_work(&self->logs);
-    if (sim->ring.now_us >= self->tick_us) {
+    virtual_network_report_resets(&self->network);
+    const int64_t search_us = log_scanner_poll(&self->logs);
+    if (sim->network.now_us >= self->next_tick_us) {
         tick(self);
         log_follower_poll(&self->follower);
     }
-    while (sim_next_us(sim) <= sim->ring.now_us && has_event_space(self))
-        (void)sim_step(sim, sim->ring.now_us, &cluster->sink);
+    while (sim_next_us(sim) <= sim->network.now_us && has_event_space(self))
+        (void)sim_step(sim, sim->network.now_us, &cluster->sink);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!is_heard(self, id) || !self->has_input[id])
+        if (!should_read_from(self, id) || !self->has_input[id])
             continue;
         self->has_input[id] = receive(self, id);
         more |= self->has_input[id];
@@ -400,56 +406,57 @@ static int64_t work(struct system *self) {
     }
 
     if (fencing_is_due(&self->fencing) || !set_is_empty(actions_due_restarts(&self->actions)) ||
-        self->startup.application.stage == APPLICATION_WANTED)
-        cluster_call_owner(cluster);
+        self->startup.application.stage == APPLICATION_REQUESTED)
+        cluster_request_owner(cluster);
 
-    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
+    for (uint8_t id = CLIENT_EXTERNAL; id < SANDBOXES_MAX; id++) {
         if (self->has_input[id])
-            self->has_input[id] = receive_outside(self, id);
+            self->has_input[id] = receive_external(self, id);
         more |= self->has_input[id];
     }
 
-    while (self->has_work && has_event_space(self) && service_emit_line(&self->service))
+    while (self->has_work_patterns && has_event_space(self) && service_emit_line(&self->service))
         continue;
-    while (has_event_space(self) && impact_counter_emit(&self->impacts, &sim->ring))
+    while (has_event_space(self) && impact_counter_emit(&self->impacts, &sim->network))
         continue;
     while (has_event_space(self) && log_follower_emit(&self->follower))
         continue;
 
-    cluster->broken |= self->host.no_memory || self->workload.clients.no_memory ||
-                       self->network.connections.no_memory || self->follower.no_memory;
+    cluster->broken |= self->host.no_memory || self->workload.clients.out_of_memory ||
+                       self->network.connections.out_of_memory || self->follower.out_of_memory;
     /* Wake up at the pacer's limit, too, so that the members are frozen when it pauses. */
-    const int64_t next_us = time_min(time_min(sim_next_us(sim), self->tick_us),
+    const int64_t next_us = time_min(time_min(sim_next_us(sim), self->next_tick_us),
                                      time_min(search_us, cluster->pacer.limit_us));
-    return more || next_us < sim->ring.now_us ? 0 : 1000 * (next_us - sim->ring.now_us);
+    return more || next_us < sim->network.now_us ? 0 : 1000 * (next_us - sim->network.now_us);
 }
 
 /* Does one round of the cluster's thread, and watches two descriptors for each member: its
  * packets and its lines.  They follow the task's own in task->fds.  Returns how long to wait, in
  * nanoseconds. */
-static int64_t run(struct task *task) {
+static int64_t run_iteration(struct task *task) {
     struct system *self = (struct system *)task->cluster;
     /* fds[0] is the pipe that wakes the task.  The rest are the results of the last sleep, in
      * the order of the task_watch() calls below; -1 keeps a place and is ignored by poll(). */
     for (int i = 0; i < 2 * self->nodes; i++)
         self->has_input[i / 2] |= task->fds[1 + i].revents != 0;
-    const struct pollfd *of_outside = &task->fds[1 + 2 * self->nodes];
-    for (int i = 0; i < 2 * (SANDBOXES_MAX - CLIENT_OUTSIDE); i++)
-        self->has_input[CLIENT_OUTSIDE + i / 2] |= of_outside[i].revents != 0;
-    const int64_t wait_ns = work(self);
+    const struct pollfd *external_fds = &task->fds[1 + 2 * self->nodes];
+    for (int i = 0; i < 2 * (SANDBOXES_MAX - CLIENT_EXTERNAL); i++)
+        self->has_input[CLIENT_EXTERNAL + i / 2] |= external_fds[i].revents != 0;
+    const int64_t wait_ns = do_pending_work(self);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        const bool watched = is_heard(self, id) && !self->base.pacer.paused;
+        const bool watched = should_read_from(self, id) && !self->base.pacer.paused;
         task_watch(task,
-                   watched && ring_runs(self->base.ring, id) ? network_socket(&self->network, id)
-                                                             : -1,
+                   watched && network_is_running(self->base.network, id)
+                       ? virtual_network_socket(&self->network, id)
+                       : -1,
                    POLLIN);
         task_watch(task, watched ? self->host.node[id].process.out : -1, POLLIN);
     }
 
-    for (uint8_t id = CLIENT_OUTSIDE; id < SANDBOXES_MAX; id++) {
-        const bool watched = runs_outside(self, id) && !self->base.pacer.paused;
-        task_watch(task, watched ? network_socket(&self->network, id) : -1, POLLIN);
+    for (uint8_t id = CLIENT_EXTERNAL; id < SANDBOXES_MAX; id++) {
+        const bool watched = is_external_running(self, id) && !self->base.pacer.paused;
+        task_watch(task, watched ? virtual_network_socket(&self->network, id) : -1, POLLIN);
         task_watch(task, watched ? members_process(&self->members, id)->out : -1, POLLIN);
     }
 
@@ -459,91 +466,91 @@ static int64_t run(struct task *task) {
 
 /* ---- lives ---- */
 
-/* Starts the sandbox of a dead node or of CLIENT_OUTSIDE, without the lock. */
+/* Starts the sandbox of a dead node or of CLIENT_EXTERNAL, without the lock. */
 static enum err start_member(struct system *self, uint8_t id, struct err_info *info) {
-    int packets;
-    const enum err err = members_start(&self->members, id, &packets, info);
+    int packet_fd;
+    const enum err err = members_start(&self->members, id, &packet_fd, info);
     if (err == ERR_NONE)
-        network_attach(&self->network, id, packets);
+        virtual_network_attach(&self->network, id, packet_fd);
     return err;
 }
 
 /* Begins the life of a member whose process runs: emits its START `event`, restores the faults of
  * its disk and its cable, and gives it the role "starting". */
-static bool start(struct ring *ring, uint8_t id, struct event *event) {
+static bool on_node_start(struct network *ring, uint8_t id, struct event *event) {
     struct system *self = system_of(ring);
-    self->host.node[id].begun = true; /* it gets no `init` */
+    self->host.node[id].is_init_sent = true; /* it gets no `init` */
     /* The callback for programs resets the node's reports and emits the event. */
     (void)program_nodes.start(ring, id, event);
     members_send_disk(&self->members, id);
-    network_follow_cables(&self->network);
+    virtual_network_sync_carriers(&self->network);
     actions_start(&self->actions, id);
     log_follower_restart(&self->follower, id);
     settings_query_restart(&self->startup.settings, &self->host, id);
     on_state(self, id, ROLE_NAME_STARTING);
-    service_follow_lives(&self->service);
+    service_sync_nodes(&self->service);
     return true;
 }
 
 /* Ends a member's life, and forgets all about it but the fault of its disk. */
-static void stop(struct ring *ring, uint8_t id) {
+static void on_node_stop(struct network *ring, uint8_t id) {
     struct system *self = system_of(ring);
-    network_detach(&self->network, id);
+    virtual_network_detach(&self->network, id);
     members_forget(&self->members, id);
     self->has_input[id] = false;
     actions_stop(&self->actions, id);
     workload_forget(&self->workload, id);
-    service_follow_lives(&self->service);
+    service_sync_nodes(&self->service);
 }
 
-/* Kills the nodes in `who` as a power cut would: the others get no packet about it.  Unless
- * `all` is set, it kills only those that are shutting down.  Returns those of `who` that are
- * dead now. */
-static struct node_set power_off(struct system *self, struct node_set who, bool all) {
-    struct node_set dead = SET_EMPTY;
+/* Kills the nodes in `targets` as a power cut would: the others get no packet about it.  Unless
+ * `kill_running` is set, it kills only those that are shutting down.  Returns those of `targets`
+ * that are dead now. */
+static struct node_set power_off(struct system *self, struct node_set targets, bool kill_running) {
+    struct node_set down = SET_EMPTY;
     if (!cluster_begin_step(&self->base))
-        return dead;
+        return down;
 
     const struct node_set stopping = members_stopping(&self->members);
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (!set_has(who, id))
+        if (!set_has(targets, id))
             continue;
 
-        if (!all && set_has(stopping, id))
-            ring_note(&self->host.sim.ring, NOTE_WARNING,
-                      text_temp("%s was still shutting down at `revive`, and has lost power",
-                                node_name(id)));
+        if (!kill_running && set_has(stopping, id))
+            network_note(&self->host.sim.network, NOTE_WARNING,
+                         text_temp("%s was still shutting down at `revive`, and has lost power",
+                                   node_name(id)));
 
-        /* members_end() ends the process below, without the lock. */
-        if (all || set_has(stopping, id))
-            host_end_life(&self->host, id);
-        if (!self->base.ring->node[id].alive)
-            dead = set_with(dead, id);
+        /* members_terminate() ends the process below, without the lock. */
+        if (kill_running || set_has(stopping, id))
+            host_end_incarnation(&self->host, id);
+        if (!self->base.network->node[id].alive)
+            down = set_with(down, id);
     }
 
     cluster_end_step(&self->base);
-    members_end(&self->members, dead);
-    return dead;
+    members_terminate(&self->members, down);
+    return down;
 }
 
 /* Starts a member that is dead, and whose processes have ended.  False: the cluster cannot go on.
  */
 static bool power_on(struct system *self, uint8_t id) {
-    struct ring *ring = self->base.ring;
+    struct network *ring = self->base.network;
     ring->err = host_prepare_disk(&self->host, id, &ring->info);
     if (ring->err == ERR_NONE)
         ring->err = start_member(self, id, &ring->info);
     if (ring->err != ERR_NONE || !cluster_begin_step(&self->base))
         return false;
 
-    ring_start(ring, id);
-    freeze(ring);
+    network_start(ring, id);
+    sync_frozen(ring);
     cluster_end_step(&self->base);
     return true;
 }
 
 /* Carries out the next request for fencing that is due.  It is called without the lock. */
-static void switch_power(struct ring *ring) {
+static void execute_fence_request(struct network *ring) {
     struct system *self = system_of(ring);
     struct fence_request request;
     if (!cluster_begin_step(&self->base))
@@ -555,46 +562,46 @@ static void switch_power(struct ring *ring) {
     }
 
     if (request.action != FENCE_ON)
-        host_end_life(&self->host, request.target);
+        host_end_incarnation(&self->host, request.target);
     const bool is_off = !ring->node[request.target].alive;
     cluster_end_step(&self->base);
 
     if (is_off)
-        members_end(&self->members, set_of(request.target));
+        members_terminate(&self->members, set_of(request.target));
     if (is_off && request.action != FENCE_OFF && !power_on(self, request.target))
         return;
 
     if (!cluster_begin_step(&self->base))
         return;
 
-    fencing_answer(&self->fencing, &request);
+    fencing_reply(&self->fencing, &request);
     if (self->startup.is_ready)
-        workload_want_read(&self->workload);
+        workload_request_read(&self->workload);
     cluster_end_step(&self->base);
 }
 
 /* Starts the sandbox of the application, if that is due.  It is called without the lock. */
 static void start_application(struct system *self) {
     struct application *application = &self->startup.application;
-    struct ring *ring = self->base.ring;
+    struct network *ring = self->base.network;
     if (!cluster_begin_step(&self->base))
         return;
 
-    const bool is_due = application->stage == APPLICATION_WANTED;
-    self->members.app_entry = application->entry;
+    const bool is_due = application->stage == APPLICATION_REQUESTED;
+    self->members.app_entry_node = application->entry_node;
     cluster_end_step(&self->base);
     if (!is_due)
         return;
 
-    int packets = -1;
-    ring->err = members_start(&self->members, OUTSIDE_APP, &packets, &ring->info);
+    int packet_fd = -1;
+    ring->err = members_start(&self->members, EXTERNAL_APP, &packet_fd, &ring->info);
     if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) {
-        sys_close(&packets);
+        sys_close(&packet_fd);
         return;
     }
 
-    network_attach(&self->network, OUTSIDE_APP, packets);
-    application->stage = APPLICATION_RUNS;
+    virtual_network_attach(&self->network, EXTERNAL_APP, packet_fd);
+    application->stage = APPLICATION_RUNNING;
     cluster_end_step(&self->base);
 }
 
@@ -605,86 +612,87 @@ static void finish_restarts(struct system *self) {
 
     struct node_set due = actions_due_restarts(&self->actions);
     cluster_end_step(&self->base);
-    members_end(&self->members, due);
+    members_terminate(&self->members, due);
     while (!set_is_empty(due) && power_on(self, set_pop(&due)))
         continue;
 }
 
 /* Does what the cluster's thread has asked its owner for. */
-static void serve_nodes(struct ring *ring) {
+static void run_owner_tasks(struct network *ring) {
     start_application(system_of(ring));
     if (ring->err == ERR_NONE)
         finish_restarts(system_of(ring));
     if (ring->err == ERR_NONE)
-        switch_power(ring);
+        execute_fence_request(ring);
 }
 
-/* Kills the processes of the nodes in `who`, and then sends the frames with which their kernels
+/* Kills the processes of the nodes in `targets`, and then sends the frames with which their kernels
  * have closed the connections.  A member's network lasts as long as its packet socket is open. */
-static void crash(struct system *self, struct node_set who) {
-    int packets[NODES_MAX];
+static void crash(struct system *self, struct node_set targets) {
+    int packet_fds[NODES_MAX];
     if (!cluster_begin_step(&self->base))
         return;
 
     for (uint8_t id = 0; id < NODES_MAX; id++) {
-        const bool crashes = set_has(who, id) && self->base.ring->node[id].alive;
-        packets[id] = crashes ? fcntl(network_socket(&self->network, id), F_DUPFD_CLOEXEC, 0) : -1;
-        if (crashes && packets[id] < 0)
-            ring_note(
-                &self->host.sim.ring, NOTE_WARNING,
+        const bool crashes = set_has(targets, id) && self->base.network->node[id].alive;
+        packet_fds[id] =
+            crashes ? fcntl(virtual_network_socket(&self->network, id), F_DUPFD_CLOEXEC, 0) : -1;
+        if (crashes && packet_fds[id] < 0)
+            network_note(
+                &self->host.sim.network, NOTE_WARNING,
                 text_temp("%s's connections are not closed: %s", node_name(id), strerror(errno)));
     }
 
     cluster_end_step(&self->base);
-    (void)power_off(self, who, true);
+    (void)power_off(self, targets, true);
 
     for (uint8_t id = 0; id < NODES_MAX; id++) {
-        for (bool more = packets[id] >= 0; more && cluster_begin_step(&self->base);) {
-            network_attach(&self->network, id, packets[id]);
+        for (bool more = packet_fds[id] >= 0; more && cluster_begin_step(&self->base);) {
+            virtual_network_attach(&self->network, id, packet_fds[id]);
             more = send_frames(self, id);
-            network_attach(&self->network, id, -1);
+            virtual_network_attach(&self->network, id, -1);
             cluster_end_step(&self->base);
         }
-        sys_close(&packets[id]);
+        sys_close(&packet_fds[id]);
     }
 }
 
 /* Begins the lives of all members at time 0.  It always returns true: there is nothing to wait
  * for. */
-static bool begin(struct ring *ring) {
+static bool start_all_nodes(struct network *ring) {
     struct system *self = system_of(ring);
     if (!cluster_begin_step(&self->base))
         return true;
 
     for (uint8_t id = 0; id < self->nodes; id++)
-        ring_start(ring, id);
+        network_start(ring, id);
     cluster_end_step(&self->base);
     return true;
 }
 
 /* ---- commands, and the other calls of the ring ---- */
 
-static void read_leaders_apart(struct system *self) {
+static void read_leaders_separately(struct system *self) {
     if (!self->setup->has_clients || !cluster_begin_step(&self->base))
         return;
 
-    workload_read_leaders_apart(&self->workload);
+    workload_read_leaders_separately(&self->workload);
     cluster_end_step(&self->base);
 }
 
 /* Is called for each command, without the lock.  It kills or revives members.  Any command but a
  * note, a search or a comparison counts as a fault, after which the clients read their numbers
  * back. */
-static void change_lives(struct ring *ring, const struct command *command) {
+static void apply_lifecycle_command(struct network *ring, const struct command *command) {
     struct system *self = system_of(ring);
     struct node_set revived = SET_EMPTY;
     if (command->kind == COMMAND_KILL)
-        (void)power_off(self, command->who, true);
+        (void)power_off(self, command->nodes, true);
     if (command->kind == COMMAND_CRASH)
-        crash(self, command->who);
+        crash(self, command->nodes);
     /* A member that is still shutting down is killed first; one that runs stays as it is. */
     if (command->kind == COMMAND_REVIVE)
-        revived = power_off(self, command->who, false);
+        revived = power_off(self, command->nodes, false);
 
     for (uint8_t id = 0; id < self->nodes; id++) {
         if (set_has(revived, id) && !power_on(self, id))
@@ -692,67 +700,67 @@ static void change_lives(struct ring *ring, const struct command *command) {
     }
 
     if (command_is_note(command, NOTE_GAVE_UP))
-        read_leaders_apart(self);
+        read_leaders_separately(self);
     if (command->kind == COMMAND_NOTE || command_compares_members(command) ||
         system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG ||
         !cluster_begin_step(&self->base))
         return;
 
-    network_follow_cables(&self->network);
-    startup_drop_limit(&self->startup);
-    workload_follow_command(&self->workload, command);
+    virtual_network_sync_carriers(&self->network);
+    startup_cancel_deadline(&self->startup);
+    workload_handle_command(&self->workload, command);
     cluster_end_step(&self->base);
 }
 
-static void before_command(struct ring *ring, const struct command *command) {
+static void before_command(struct network *ring, const struct command *command) {
     log_scanner_command(&system_of(ring)->logs, command);
 }
 
-static void command_node(struct ring *ring, uint8_t id, const struct command *command) {
+static void command_node(struct network *ring, uint8_t id, const struct command *command) {
     struct system *self = system_of(ring);
-    service_follow_lives(&self->service);
-    actions_command(&self->actions, id, command);
-    members_command(&self->members, id, command);
+    service_sync_nodes(&self->service);
+    actions_handle_command(&self->actions, id, command);
+    members_handle_command(&self->members, id, command);
 }
 
-static void follow_links(struct ring *ring, const struct command *command) {
-    network_follow_links(&system_of(ring)->network, command);
+static void sync_links(struct network *ring, const struct command *command) {
+    virtual_network_sync_links(&system_of(ring)->network, command);
 }
 
-static void own_command(struct ring *ring, const struct command *command) {
+static void handle_system_command(struct network *ring, const struct command *command) {
     if (system_command_kind(command) == SYSTEM_COMMAND_RESET)
-        network_reset(&system_of(ring)->network, command->from, command->to);
+        virtual_network_reset(&system_of(ring)->network, command->from, command->to);
     else if (command_changes_rules(command))
-        follow_links(ring, command);
+        sync_links(ring, command);
     else if (command_compares_members(command))
         workload_request_comparison(&system_of(ring)->workload);
 }
 
-static void deliver(struct ring *ring, uint8_t id, const struct frame *frame) {
-    network_deliver(&system_of(ring)->network, id, frame);
+static void deliver(struct network *ring, uint8_t id, const struct frame *frame) {
+    virtual_network_deliver(&system_of(ring)->network, id, frame);
 }
 
 /* Returns those of `among` that keep their own time, which all members of a real system do. */
-static struct node_set own_clocks(struct ring *ring, struct node_set among) {
+static struct node_set nodes_with_own_clock(struct network *ring, struct node_set among) {
     (void)ring;
     return among;
 }
 
 /* Adds what holds the cluster up.  Returns true if only clients that fail keep it from starting. */
-static bool describe_delay(struct ring *ring, struct text *out) {
+static bool describe_delay(struct network *ring, struct text *out) {
     struct system *self = system_of(ring);
     if (!cluster_begin_step(&self->base))
         return false;
 
     if (!self->startup.is_ready) {
         text_add(out, ": ");
-        startup_describe(&self->startup, self->base.begun, out);
-    } else if (self->workload.read_asked) {
+        startup_describe(&self->startup, self->base.has_started, out);
+    } else if (self->workload.is_read_forced) {
         text_add(out, ": ");
-        workload_describe_reading(&self->workload, out);
+        workload_describe_read_delay(&self->workload, out);
     }
 
-    query_add_phrase("; ", members_stopping(&self->members), "still shutting down", out);
+    query_describe_nodes("; ", members_stopping(&self->members), "still shutting down", out);
     const bool is_broken = startup_is_broken(&self->startup);
     cluster_end_step(&self->base);
     return is_broken;
@@ -760,10 +768,10 @@ static bool describe_delay(struct ring *ring, struct text *out) {
 
 /* ---- opening and closing ---- */
 
-static void close_system(struct ring *ring) {
+static void close_system(struct network *ring) {
     struct system *self = system_of(ring);
     members_close(&self->members);
-    network_close(&self->network);
+    virtual_network_close(&self->network);
     workload_close(&self->workload);
     log_follower_close(&self->follower);
 }
@@ -772,7 +780,7 @@ static void close_system(struct ring *ring) {
  * the caller closes the cluster. */
 static enum err open_all(struct system *self, struct err_info *info) {
     /* This fails only for lack of descriptors, and has then filled in *info. */
-    if (cluster_init(&self->base, &self->host.sim.ring, info) != ERR_NONE)
+    if (cluster_init(&self->base, &self->host.sim.network, info) != ERR_NONE)
         return ERR_NO_FD;
 
     /* The members read the machine's clock, so the speed cannot be changed. */
@@ -780,22 +788,22 @@ static enum err open_all(struct system *self, struct err_info *info) {
 
     enum err err = members_open_exec_pipe(&self->members, info);
     if (err == ERR_NONE)
-        err = network_name_ports(&self->network, self->members.config.ports, info);
+        err = virtual_network_label_ports(&self->network, self->members.config.ports, info);
     if (err == ERR_NONE)
         err = members_make_shared(&self->members, info);
     if (err == ERR_NONE)
-        err = members_keep_logs(&self->members, info);
+        err = members_save_logs(&self->members, info);
     if (err == ERR_NONE)
         err = log_follower_open(&self->follower, &self->logs, self->members.config.name, info);
 
     for (uint8_t id = 0; err == ERR_NONE && id < self->nodes; id++)
         err = start_member(self, id, info);
-    if (err == ERR_NONE && self->setup->has_outside_client)
-        err = start_member(self, CLIENT_OUTSIDE, info);
+    if (err == ERR_NONE && self->setup->has_external_client)
+        err = start_member(self, CLIENT_EXTERNAL, info);
     if (err != ERR_NONE)
         return err;
 
-    return task_start(&self->base.housekeeper, run, "the system", info);
+    return task_start(&self->base.housekeeper, run_iteration, "the system", info);
 }
 
 /* Returns a new system that has no members and no thread yet, or NULL without memory. */
@@ -808,38 +816,38 @@ static struct system *new_system(const struct trace_header *header,
     members_init(&self->members, &self->host, header, config, launcher);
     /* Timers and the last line of stderr are handled as for nodes that are programs. */
     self->kind = (struct node_kind){
-        .start = start,
-        .stop = stop,
-        .take = deliver,
+        .start = on_node_start,
+        .stop = on_node_stop,
+        .receive = deliver,
         .next_local_us = program_nodes.next_local_us,
-        .time = program_nodes.time,
+        .on_timer = program_nodes.on_timer,
         .command = command_node,
-        .own_command = own_command,
+        .custom_command = handle_system_command,
         .before_command = before_command,
-        .links_changed = follow_links,
-        .begin = begin,
-        .change_lives = change_lives,
-        .serve_nodes = serve_nodes,
-        .freeze = freeze,
-        .own_clocks = own_clocks,
+        .links_changed = sync_links,
+        .begin = start_all_nodes,
+        .kill_or_revive = apply_lifecycle_command,
+        .serve_nodes = run_owner_tasks,
+        .sync_pause_state = sync_frozen,
+        .independent_clocks = nodes_with_own_clock,
         .describe_delay = describe_delay,
         .last_stderr = program_nodes.last_stderr,
         .close = close_system,
     };
-    self->host.sim.ring.kind = &self->kind;
+    self->host.sim.network.kind = &self->kind;
     self->nodes = header->elect.nodes;
     self->setup = self->members.setup;
 
-    self->has_work = programs_print_work(&header->programs);
-    if (self->has_work)
+    self->has_work_patterns = programs_print_work(&header->programs);
+    if (self->has_work_patterns)
         service_init(&self->service, &self->host);
     actions_init(&self->actions, &self->host, config);
     self->fencing.host = &self->host;
     self->logs.host = &self->host;
-    network_init(&self->network, &self->host, &self->impacts);
+    virtual_network_init(&self->network, &self->host, &self->impacts);
     workload_init(&self->workload, &self->members, &self->network, &self->base.sink);
     startup_init(&self->startup, &self->host, &self->actions, &self->workload,
-                 self->has_work ? &self->service : NULL);
+                 self->has_work_patterns ? &self->service : NULL);
     self->startup.application.jobs = &self->app_jobs;
     self->startup.application.flows = &self->network.app_flows;
     return self;

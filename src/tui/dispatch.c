@@ -38,57 +38,58 @@ static bool is_text(int code) {
 
 /* Returns true if the key is part of a paste, and has dealt with it: the text goes into the line
  * that is being typed, or nowhere.  Pasted text must never act as keys. */
-static bool paste_takes(struct dashboard *d, int code) {
+static bool consume_paste(struct dashboard *d, int code) {
     static int64_t until_us = TIME_PAST;
-    static bool blank; /* a line break is waiting to become a blank */
-    const bool breaks = code == CODE_ENTER || code == CODE_TAB;
+    static bool has_pending_space; /* a line break is waiting to become a blank */
+    const bool is_break = code == CODE_ENTER || code == CODE_TAB;
     /* The terminal sends PASTE_BEGIN and PASTE_END round a paste.  Each character extends
      * until_us; any other key, such as an arrow, is not part of the paste. */
-    const bool goes_on = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
-    if (code != CODE_PASTE_BEGIN && !goes_on)
+    const bool is_pasting = d->real_us < until_us && (is_text(code) || code == CODE_PASTE_END);
+    if (code != CODE_PASTE_BEGIN && !is_pasting)
         return false;
 
     until_us = code == CODE_PASTE_END ? TIME_PAST : d->real_us + PASTE_TIMEOUT_US;
 
     /* Text goes into an open input as one line, which waits for a real Enter. */
     if (page_on_top(d)->kind != PAGE_INPUT) {
-        answer_refuse(d, "pasted text is not treated as keys; press : to enter a statement");
-    } else if (is_text(code) && !breaks) {
-        if (blank)
+        status_message_error(d, "pasted text is not treated as keys; press : to enter a statement");
+    } else if (is_text(code) && !is_break) {
+        if (has_pending_space)
             input_type(d, ' ');
         input_type(d, code);
     }
 
-    blank = breaks;
+    has_pending_space = is_break;
     return true;
 }
 
 /* Offers a key to the lesson, and returns true if its page was waiting for it.  *code then
- * becomes the key that is still to be handled, or CODE_NONE.  Call lesson_keyed() after handling
- * that. */
-static bool lesson_takes(struct dashboard *d, int *code) {
-    struct player_page page;
+ * becomes the key that is still to be handled, or CODE_NONE.  Call finish_lesson_key() after
+ * handling that. */
+static bool lesson_accept_key(struct dashboard *d, int *code) {
+    struct runner_page page;
     if (!dashboard_scenario_step(d, &page) ||
-        !player_key(&d->session->player, code_name(*code).data))
+        !runner_on_key(&d->session->runner, code_name(*code).data))
         return false;
 
     journal_add_key(d, code_name(*code).data);
     *code = CODE_NONE;
     /* A plain Enter only turns the page. */
-    d->lesson.keyed = page.wants == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER).data);
-    if (d->lesson.keyed) /* Enter stands for that key, too */
+    d->lesson.is_handling_key =
+        page.awaits == PAGE_KEY && !text_equal(page.text, code_name(CODE_ENTER).data);
+    if (d->lesson.is_handling_key) /* Enter stands for that key, too */
         *code = code_by_name(page.text, strlen(page.text));
 
     return true;
 }
 
 /* Offers a key to the lesson, unless a sheet or dialog is open.  If the reader has left the
- * lesson's track, Enter returns to it.  The result and *code are those of lesson_takes(). */
-static bool lesson_key(struct dashboard *d, int *code) {
-    if (d->on_top_count > 0)
+ * lesson's track, Enter returns to it.  The result and *code are those of lesson_accept_key(). */
+static bool offer_to_lesson(struct dashboard *d, int *code) {
+    if (d->overlay_count > 0)
         return false;
     if (*code != CODE_ENTER || !lesson_is_off_track(d))
-        return lesson_takes(d, code);
+        return lesson_accept_key(d, code);
 
     lesson_return(d);
     *code = CODE_NONE;
@@ -97,19 +98,19 @@ static bool lesson_key(struct dashboard *d, int *code) {
 
 /* Finishes a key that the lesson has taken.  If the page had asked for it, the screen that it
  * has led to becomes the one that the lesson expects. */
-static void lesson_keyed(struct dashboard *d) {
-    if (d->lesson.keyed)
-        lesson_adopt_look(d);
-    intake_events(d); /* the next key must find the scenario a step further */
-    d->lesson.keyed = false;
+static void finish_lesson_key(struct dashboard *d) {
+    if (d->lesson.is_handling_key)
+        lesson_adopt_view(d);
+    ingest_events(d); /* the next key must find the scenario a step further */
+    d->lesson.is_handling_key = false;
 }
 
 /* Calls the function of `key` (NULL: none), unless it acts on the cluster and that is not
  * allowed. */
-static void call(struct dashboard *d, const struct key *key, int code) {
+static void call_handler(struct dashboard *d, const struct key *key, int code) {
     /* The function learns from d->key which of its keys it was. */
     d->key = code;
-    if (key != NULL && ((key->flags & KEY_ACTS) == 0 || act_prepare(d)))
+    if (key != NULL && ((key->flags & KEY_CHANGES_CLUSTER) == 0 || action_prepare(d)))
         key->press(d);
 }
 
@@ -118,19 +119,19 @@ static void call(struct dashboard *d, const struct key *key, int code) {
 static void press_key(struct dashboard *d, const struct key *key, int code) {
     const int pressed = code;
     /* On a scenario's last page, Enter begins the next scenario. */
-    if (code == CODE_ENTER && d->on_top_count == 0 && course_enter(d))
+    if (code == CODE_ENTER && d->overlay_count == 0 && course_enter(d))
         return;
 
-    const bool taken = lesson_key(d, &code);
-    if (taken)
+    const bool is_accepted = offer_to_lesson(d, &code);
+    if (is_accepted)
         key = keymap_find(d, code);
 
     /* A scenario is untrusted: it must not turn Enter into a key that writes a file. */
-    const bool writes = key != NULL && (key->flags & KEY_WRITES) != 0;
+    const bool writes = key != NULL && (key->flags & KEY_WRITES_FILE) != 0;
     if (!writes || code == pressed)
-        call(d, key, code);
-    if (taken)
-        lesson_keyed(d);
+        call_handler(d, key, code);
+    if (is_accepted)
+        finish_lesson_key(d);
 }
 
 /* Handles a click on this cell of the screen.  The open pages get it first, from the top down.
@@ -139,43 +140,44 @@ static void click_at(struct dashboard *d, int row, int col) {
     /* A click on nothing also takes an event one row above or below. */
     struct click click = cells_click(d->cells, row, col);
     const int code = (int)click.number;
-    for (int off = -1; off <= 1 && click.on == CLICK_NOTHING; off += 2) { /* lines are thin */
+    for (int off = -1; off <= 1 && click.target == CLICK_NOTHING; off += 2) { /* lines are thin */
         const struct click near = cells_click(d->cells, row + off, col);
-        if (near.on == CLICK_EVENT)
+        if (near.target == CLICK_EVENT)
             click = near;
     }
 
     /* A second run that is shown beside the first (the other world) may have more nodes. */
-    if (click.on == CLICK_NODE && click.number >= d->view->nodes) {
-        answer_refuse(d, "%s exists only in the second cluster", node_name((uint8_t)click.number));
+    if (click.target == CLICK_NODE && click.number >= d->view->nodes) {
+        status_message_error(d, "%s exists only in the second cluster",
+                             node_name((uint8_t)click.number));
         return;
     }
 
     /* Index 0 stands for the full page, below all others. */
-    for (int i = d->on_top_count; i >= 0; i--) {
-        const struct page *page = i > 0 ? d->on_top[i - 1] : page_full(d);
+    for (int i = d->overlay_count; i >= 0; i--) {
+        const struct page *page = i > 0 ? d->overlay[i - 1] : page_full(d);
         if (page->click != NULL && page->click(d, click))
             return;
     }
 
-    if (click.on == CLICK_NODE)
+    if (click.target == CLICK_NODE)
         d->selected = (uint8_t)click.number;
-    if (click.on == CLICK_TIME)
-        timeline_go(d, click.number);
+    if (click.target == CLICK_TIME)
+        timeline_seek(d, click.number);
 
     /* While a sheet or dialog is open, only the keys in the footer can be clicked. */
-    if (click.on == CLICK_KEY && (d->on_top_count == 0 || row == d->cells->rows - 1))
+    if (click.target == CLICK_KEY && (d->overlay_count == 0 || row == d->cells->rows - 1))
         press_key(d, keymap_find(d, code), code);
 }
 
 /* Returns whether the key is one for a fault or a repair, and the page on top makes way for it. */
 static bool passes_through(const struct dashboard *d, int code) {
     const struct page *top = page_on_top(d);
-    const struct key *below = keymap_find_on(d, page_full(d), KEYS_OWN_AND_SHARED, code);
-    if (!top->yields_to_faults || below == NULL || (below->flags & KEY_ACTS) == 0)
+    const struct key *below = keymap_find_on(d, page_full(d), KEYS_PAGE_AND_SHARED, code);
+    if (!top->passes_fault_keys || below == NULL || (below->flags & KEY_CHANGES_CLUSTER) == 0)
         return false;
 
-    return keymap_find_on(d, top, KEYS_OWN, code) == NULL;
+    return keymap_find_on(d, top, KEYS_PAGE_ONLY, code) == NULL;
 }
 
 void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
@@ -187,26 +189,26 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         return;
 
     if (code != CODE_RESIZE) {
-        d->first_start = false;
-        if (d->seeking)
+        d->shows_welcome = false;
+        if (d->is_seeking)
             seek_stop(d);
     }
-    d->changed = true;
-    if (paste_takes(d, code))
+    d->needs_redraw = true;
+    if (consume_paste(d, code))
         return;
     if (d->cast != NULL && code != CODE_RESIZE && code != CODE_MOUSE &&
         page_on_top(d)->kind != PAGE_INPUT)
         ansi_cast_marker(d->cast, code_name(code).data, clock_now_us());
 
-    if (code == CODE_ESC && d->on_top_count == 0 && pending_cancel(d))
+    if (code == CODE_ESC && d->overlay_count == 0 && pending_cancel(d))
         return;
     if (passes_through(d, code))
-        page_home(d);
+        page_close_overlays(d);
 
     const struct key *key = keymap_find(d, code);
     /* The last answer stays if the key only redraws the screen. */
     if (key == NULL || key->press != key_redraw)
-        answer_clear(d);
+        status_message_clear(d);
 
     /* A key without a function may belong to the covered full page. */
     if (code == CODE_MOUSE) {
@@ -215,12 +217,12 @@ void dispatch_key(struct dashboard *d, const struct term_key *pressed) {
         press_key(d, key, code);
     } else if (!input_type(d, code) && is_text(code)) {
         const int node = code - (code >= 'a' ? 'a' : 'A');
-        if (keymap_find_on(d, page_full(d), KEYS_OWN_AND_SHARED, code) != NULL)
-            answer_refuse(d, "%s does nothing here: Esc first", code_name(code).data);
-        else if (d->on_top_count == 0 && node >= 0 && node < d->view->nodes)
-            answer_refuse(d, "this key does nothing; %c selects node %s",
-                          key_of_node((uint8_t)node), node_name((uint8_t)node));
+        if (keymap_find_on(d, page_full(d), KEYS_PAGE_AND_SHARED, code) != NULL)
+            status_message_error(d, "%s does nothing here: Esc first", code_name(code).data);
+        else if (d->overlay_count == 0 && node >= 0 && node < d->view->nodes)
+            status_message_error(d, "this key does nothing; %c selects node %s",
+                                 key_of_node((uint8_t)node), node_name((uint8_t)node));
         else
-            answer_refuse(d, "this key does nothing; ? lists the keys");
+            status_message_error(d, "this key does nothing; ? lists the keys");
     }
 }

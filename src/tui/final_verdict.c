@@ -25,18 +25,18 @@
 #include "report/sections.h"
 #include "report/terminal.h"
 
-static struct document noted;
+static struct document captured;
 
 static bool has_busy_mark(const struct summary *summary) {
     bool has_mark = summary->app.is_busy;
-    for (int i = 0; i < SUMMARY_TIMES; i++)
+    for (int i = 0; i < SUMMARY_TIME_METRIC_COUNT; i++)
         has_mark |= summary->is_busy[i];
     return has_mark;
 }
 
 /* Notes the verdict of one session.  Its name says which run it is and for how long that ran, since
  * the user may have left at any moment.  `label` tells it from another run, or is "". */
-static void note_session(struct session *session, const char *label) {
+static void capture_session(struct session *session, const char *label) {
     struct text name = text_local(RUN_NAME_BYTES);
     const struct trace_header *header = &session->header;
     const struct run_title title = subject_title(header, SCREEN_COLS);
@@ -44,46 +44,46 @@ static void note_session(struct session *session, const char *label) {
 
     if (label[0] != '\0')
         text_addf(&name, "%s, ", label);
-    else if (title.in_verdict[0] != '\0')
-        text_addf(&name, "%.80s, ", title.in_verdict);
+    else if (title.verdict_name[0] != '\0')
+        text_addf(&name, "%.80s, ", title.verdict_name);
     text_addf(&name, "after %s", summary_time(now_us).data);
 
     struct results results;
     results_init(&results, NULL);
     const struct entry *entry = run_entry_add_session(&results, session, now_us, name.data);
-    noted.lacks_memory |= entry == NULL;
+    captured.is_out_of_memory |= entry == NULL;
 
     /* After an error there is no verdict, and the error has been printed. */
     if (entry != NULL && entry->is_measured) {
-        entry_blocks_add(&noted, entry, FOR_TERMINAL);
+        entry_blocks_add(&captured, entry, FOR_TERMINAL);
         if (entry->cause == CAUSE_BUSY_MACHINE || has_busy_mark(&entry->summary))
-            sections_add_busy(&noted, BLOCK_LINES, &entry->summary);
+            sections_add_busy_note(&captured, BLOCK_LINES, &entry->summary);
     }
 
     results_free(&results);
 }
 
-void final_verdict_note(const struct dashboard *d) {
+void final_verdict_capture(const struct dashboard *d) {
     struct text label = text_local(100);
-    document_free(&noted);
-    noted.is_ascii = d->ascii;
+    document_free(&captured);
+    captured.is_ascii = d->ascii;
 
-    if (d->second != NULL)
-        second_run_label(d->second, RUN_FIRST, &label);
-    note_session(d->session, label.data);
-    if (d->second == NULL)
+    if (d->comparison != NULL)
+        comparison_label(d->comparison, COMPARISON_FIRST, &label);
+    capture_session(d->session, label.data);
+    if (d->comparison == NULL)
         return;
 
-    label = text_in(label.data, label.bytes);
-    second_run_label(d->second, RUN_SECOND, &label);
-    note_session(&d->second->session, label.data);
+    label = text_init(label.data, label.capacity);
+    comparison_label(d->comparison, COMPARISON_SECOND, &label);
+    capture_session(&d->comparison->session, label.data);
 }
 
 enum err final_verdict_print(FILE *out) {
-    const enum err err = noted.lacks_memory ? ERR_NO_MEMORY : ERR_NONE;
+    const enum err err = captured.is_out_of_memory ? ERR_NO_MEMORY : ERR_NONE;
     if (err == ERR_NONE)
-        terminal_write(&noted, out);
+        terminal_write(&captured, out);
 
-    document_free(&noted);
+    document_free(&captured);
     return err;
 }

@@ -40,19 +40,19 @@
 
 /* Real time. */
 enum {
-    FRAME_US = 66000,       /* between frames in slow motion, */
-    REST_US = 100000,       /* and at full speed */
-    FRAME_MIN_US = 33000,   /* a key shows at once, but at most 30 times a second */
-    SCENARIO_US = 10000,    /* a scenario's lines are at most this late */
-    FIRST_READ_US = 300000, /* a recording is read this long before it is shown */
-    ANSWER_US = 8000000,    /* an answer stays this long, */
-    REFUSAL_US = 4000000,   /* a refusal, which may soon be out of date, */
-    ECHO_US = 1500000,      /* and an echo, which is in the log, too */
+    FRAME_US = 66000,             /* between frames in slow motion, */
+    FRAME_FULL_SPEED_US = 100000, /* and at full speed */
+    FRAME_MIN_US = 33000,         /* a key shows at once, but at most 30 times a second */
+    SCENARIO_US = 10000,          /* a scenario's lines are at most this late */
+    FIRST_READ_US = 300000,       /* a recording is read this long before it is shown */
+    MESSAGE_US = 8000000,         /* an answer stays this long, */
+    ERROR_MESSAGE_US = 4000000,   /* a refusal, which may soon be out of date, */
+    ECHO_US = 1500000,            /* and an echo, which is in the log, too */
 };
-enum { KEYS_PER_TURN = 512 };
+enum { KEYS_PER_ITERATION = 512 };
 
 static struct {
-    bool unpainted;     /* the terminal was not ready for the last frame */
+    bool needs_repaint; /* the terminal was not ready for the last frame */
     int64_t opening_us; /* see loop_run(); -1 once the recording is there, or after a key */
 } loop;
 
@@ -64,10 +64,11 @@ static void go_to_opening(struct dashboard *d) {
     if (loop.opening_us == 0) {
         if (!playhead_before_violation(d->playhead))
             return;
-        answer_with(d, "this is just before the first failure: . steps forward, Space plays");
+        status_message_info(d,
+                            "this is just before the first failure: . steps forward, Space plays");
     } else if (loop.opening_us > 0) {
-        playhead_to(d->playhead, loop.opening_us);
-        if (d->reading && d->playhead->last_us <= loop.opening_us)
+        playhead_seek(d->playhead, loop.opening_us);
+        if (d->is_loading && d->playhead->last_us <= loop.opening_us)
             return;
     }
 
@@ -78,20 +79,20 @@ static void go_to_opening(struct dashboard *d) {
 
 /* Handles the keys that are waiting.  It reads them all first, because those typed after `q`
  * must not go to the shell.  A terminal that is gone counts as a hang-up. */
-static void take_keys(struct dashboard *d) {
-    struct term_key keys[KEYS_PER_TURN];
+static void handle_keys(struct dashboard *d) {
+    struct term_key keys[KEYS_PER_ITERATION];
     int count = 0;
-    for (; count < KEYS_PER_TURN; count++) {
+    for (; count < KEYS_PER_ITERATION; count++) {
         keys[count] = display_read();
         if (keys[count].code == CODE_LOST)
             dashboard_end_by_signal(d, SIGHUP);
-        if (keys[count].code == CODE_NONE || d->over)
+        if (keys[count].code == CODE_NONE || d->should_exit)
             break;
         /* The user has taken over: do not move the playhead any more. */
         loop.opening_us = -1;
     }
 
-    for (int i = 0; i < count && !d->over; i++)
+    for (int i = 0; i < count && !d->should_exit; i++)
         dispatch_key(d, &keys[i]);
 }
 
@@ -102,10 +103,10 @@ static void take_keys(struct dashboard *d) {
 static void find_size(struct dashboard *d) {
     display_size(&d->rows, &d->cols);
 
-    if (d->next->given->rows > 0)
-        d->rows = d->next->given->rows;
-    if (d->next->given->cols > 0)
-        d->cols = d->next->given->cols;
+    if (d->next->command_line->rows > 0)
+        d->rows = d->next->command_line->rows;
+    if (d->next->command_line->cols > 0)
+        d->cols = d->next->command_line->cols;
 
     if (d->script_rows > 0)
         d->rows = d->script_rows;
@@ -116,51 +117,51 @@ static void find_size(struct dashboard *d) {
 /* Draws a frame, and records it if asked to, unless nothing has changed or the last frame was
  * less than FRAME_MIN_US ago. */
 static void draw(struct dashboard *d) {
-    if ((!d->changed && !loop.unpainted) || d->real_us - d->drawn_us < FRAME_MIN_US)
+    if ((!d->needs_redraw && !loop.needs_repaint) || d->real_us - d->drawn_us < FRAME_MIN_US)
         return;
 
     find_size(d);
     /* The second world runs up to the time of the first.  While it lags, more frames are due. */
-    const bool caught_up = intake_second_world(d);
+    const bool caught_up = ingest_comparison(d);
     screen_draw(d);
-    loop.unpainted = !display_draw(d->cells, d->theme);
+    loop.needs_repaint = !display_draw(d->cells, d->theme);
     d->drawn_us = clock_now_us();
     if (d->cast != NULL)
         ansi_cast_frame(d->cast, d->cells, d->theme, d->drawn_us);
 
-    d->changed = !caught_up;
+    d->needs_redraw = !caught_up;
 }
 
 /* Returns the real time at which the answer to the last key disappears; TIME_NEVER without one. */
-static int64_t answer_ends_us(const struct dashboard *d) {
-    if (d->answer[0] == '\0')
+static int64_t message_expiry_us(const struct dashboard *d) {
+    if (d->status_message[0] == '\0')
         return TIME_NEVER;
-    if (d->answer_echo)
-        return d->answered_us + ECHO_US;
-    return d->answered_us + (d->answer_bad ? REFUSAL_US : ANSWER_US);
+    if (d->status_is_echo)
+        return d->status_shown_us + ECHO_US;
+    return d->status_shown_us + (d->status_is_error ? ERROR_MESSAGE_US : MESSAGE_US);
 }
 
 /* Returns how many milliseconds the loop may sleep before something is due.  It is 0 while there
  * is work to do, and -1 (for ever) if nothing is due, so that an idle screen costs nothing. */
 static int wait_ms(const struct dashboard *d) {
-    if (d->reading || d->seeking)
+    if (d->is_loading || d->is_seeking)
         return 0;
 
     /* Below 1000 permille is slow motion. */
-    const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : REST_US;
-    int64_t due_us = answer_ends_us(d);
-    if (d->changed || loop.unpainted)
+    const int64_t frame_us = speed_now(d) < 1000 ? FRAME_US : FRAME_FULL_SPEED_US;
+    int64_t due_us = message_expiry_us(d);
+    if (d->needs_redraw || loop.needs_repaint)
         due_us = time_min(due_us, d->drawn_us + FRAME_MIN_US);
-    if (d->live && !d->ended) { /* even paused: events of a step still come */
+    if (d->is_live && !d->has_ended) { /* even paused: events of a step still come */
         /* The player has lines if a scenario was started, and these must be carried out on time. */
-        const bool plays = !d->paused && d->session->player.count > 0;
-        due_us = time_min(due_us, d->taken_us + (plays ? SCENARIO_US : frame_us));
+        const bool has_scenario = !d->is_paused && d->session->runner.count > 0;
+        due_us = time_min(due_us, d->polled_us + (has_scenario ? SCENARIO_US : frame_us));
     }
 
-    if (d->playhead->playing)
-        due_us = time_min(due_us, d->played_us + frame_us);
+    if (d->playhead->is_playing)
+        due_us = time_min(due_us, d->playback_us + frame_us);
     /* A script (--keys) goes on once in each turn, so turns must keep coming. */
-    if (d->scripted)
+    if (d->is_scripted)
         due_us = time_min(due_us, d->real_us + FRAME_MIN_US);
     if (due_us == TIME_NEVER)
         return -1;
@@ -171,48 +172,48 @@ static int wait_ms(const struct dashboard *d) {
 
 /* Runs one turn of the loop: waits, handles signals, takes events and keys, draws, and lets a
  * script go on. */
-static void turn(struct dashboard *d) {
+static void iterate(struct dashboard *d) {
     const bool keys = display_wait(wait_ms(d));
     d->real_us = clock_now_us();
 
     const struct display_signals signals = display_take_signals();
-    if (signals.ending != 0)
-        dashboard_end_by_signal(d, signals.ending);
+    if (signals.terminating != 0)
+        dashboard_end_by_signal(d, signals.terminating);
     else if (signals.stop)
         suspend_process(d);
     else if (signals.continued)
         display_resume();
 
-    d->changed |= signals.resized || signals.continued;
-    if (d->over)
+    d->needs_redraw |= signals.resized || signals.continued;
+    if (d->should_exit)
         return;
 
     /* Take new events: from a recording's file, by seeking, or from the running cluster.  A
      * recording that is read to its end has no more. */
-    if (d->reading) {
-        intake_events(d);
+    if (d->is_loading) {
+        ingest_events(d);
         go_to_opening(d);
         dashboard_update_view(d);
-    } else if (d->seeking) {
+    } else if (d->is_seeking) {
         seek_continue(d);
-    } else if (d->live) {
-        intake_events(d);
+    } else if (d->is_live) {
+        ingest_events(d);
     }
 
-    past_play(d);
-    pending_continue(d);
+    playback_advance(d);
+    pending_update(d);
     if (keys)
-        take_keys(d);
-    course_follow(d);
+        handle_keys(d);
+    course_update_progress(d);
 
     /* Clear an answer that has had its time. */
-    if (d->real_us >= answer_ends_us(d))
-        answer_clear(d);
-    if (!d->over)
+    if (d->real_us >= message_expiry_us(d))
+        status_message_clear(d);
+    if (!d->should_exit)
         draw(d);
     /* A script's keys wait until the moment that is sought has been reached. */
-    if (!d->seeking)
-        script_play(d);
+    if (!d->is_seeking)
+        script_advance(d);
 }
 
 /* ---- open, run, close ------------------------------------------------------------------- */
@@ -222,7 +223,7 @@ static void free_parts(struct dashboard *d) {
     free(d->page_cursor);
     free(d->command_log);
     free(d->playhead);
-    free(d->played.scenario);
+    free(d->started.scenario);
 }
 
 bool loop_open(struct dashboard *d, struct session *session, struct next_run *next) {
@@ -238,25 +239,25 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
         d->theme = options->has_theme ? options->theme : THEME_NEUTRAL;
         if (options->no_color)
             d->theme = THEME_MONO;
-        d->theme_chosen = options->has_theme || d->theme == THEME_MONO;
+        d->is_theme_chosen = options->has_theme || d->theme == THEME_MONO;
     }
 
     d->ascii = options->ascii;
-    d->readonly = options->readonly;
+    d->is_readonly = options->readonly;
     d->can_quit = display_can_quit();
-    d->scripted = options->keys != NULL;
-    d->live = !session->recorded;
-    d->reading = !d->live;
-    d->past_speed_permille = options->has_speed ? options->speed_permille : 1000;
-    d->speed_permille = d->past_speed_permille;
-    page_reset_all(d, &pages_of_ring);
+    d->is_scripted = options->keys != NULL;
+    d->is_live = !session->recorded;
+    d->is_loading = !d->is_live;
+    d->playback_speed_permille = options->has_speed ? options->speed_permille : 1000;
+    d->speed_permille = d->playback_speed_permille;
+    page_reset_all(d, &dashboard_pages);
 
     d->cells = calloc(1, sizeof *d->cells);
     d->page_cursor = calloc(1, sizeof *d->page_cursor);
     d->command_log = calloc(1, sizeof *d->command_log);
     d->playhead = calloc(1, sizeof *d->playhead);
     if (d->cells == NULL || d->page_cursor == NULL || d->command_log == NULL ||
-        d->playhead == NULL || !playhead_open(d->playhead, &session->header, !d->live)) {
+        d->playhead == NULL || !playhead_open(d->playhead, &session->header, !d->is_live)) {
         free_parts(d);
         return false;
     }
@@ -264,19 +265,19 @@ bool loop_open(struct dashboard *d, struct session *session, struct next_run *ne
     d->playhead->history.bytes_max =
         options->history_bytes > 0 ? options->history_bytes : HISTORY_BYTES_MAX;
     /* Send the session's events to the history, and give the engine its speed. */
-    playhead_follow(d->playhead, session);
+    playhead_subscribe(d->playhead, session);
     speed_apply(d);
     dashboard_update_view(d);
     return true;
 }
 
 void loop_close(struct dashboard *d) {
-    page_home(d);
-    worlds_close(d);
+    page_close_overlays(d);
+    compare_mode_close(d);
 
     /* Closing the session may still produce events, so detach what is freed here. */
-    session_play(d->session, NULL, NULL);
-    d->session->to = NULL;
+    session_set_scenario(d->session, NULL, NULL);
+    d->session->observer = NULL;
 
     playhead_close(d->playhead);
     free_parts(d);
@@ -286,28 +287,28 @@ void loop_close(struct dashboard *d) {
  * just before the first violation, or plays from the start while none has been read. */
 static void open_trace(struct dashboard *d, int64_t at_us) {
     const int64_t until_us = clock_now_us() + FIRST_READ_US;
-    while (d->reading && clock_now_us() < until_us)
-        intake_events(d);
+    while (d->is_loading && clock_now_us() < until_us)
+        ingest_events(d);
     loop.opening_us = at_us;
-    playhead_to(d->playhead, 0);
+    playhead_seek(d->playhead, 0);
     go_to_opening(d);
-    d->playhead->playing = loop.opening_us == 0; /* until something goes wrong */
+    d->playhead->is_playing = loop.opening_us == 0; /* until something goes wrong */
     dashboard_update_view(d);
 }
 
-int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cast *cast) {
+int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct asciicast *cast) {
     const bool first = d->next->number == 1;
     struct err_info info = { "" };
-    if (!d->live)
+    if (!d->is_live)
         open_trace(d, at_us);
     /* The caller prints the session's error and takes the exit code from it. */
     if (d->session->err != ERR_NONE)
-        return EXIT_HOLDS;
+        return EXIT_PASS;
     if (signals_pending() != 0)
         return EXIT_SIGNAL_BASE + signals_pending();
 
-    waiting_stop_telling(); /* from here on the status line tells of long waits */
-    const enum err err = display_open(!d->next->given->no_terminal, &info);
+    waiting_disable(); /* from here on the status line tells of long waits */
+    const enum err err = display_open(!d->next->command_line->no_terminal, &info);
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 
@@ -315,34 +316,34 @@ int loop_run(struct dashboard *d, int64_t at_us, const char *warning, struct cas
 
     d->ascii |= !display_is_unicode();
     find_size(d);
-    d->played_us = clock_now_us();
-    d->real_us = d->played_us;
-    d->answered_us = d->played_us;
+    d->playback_us = clock_now_us();
+    d->real_us = d->playback_us;
+    d->status_shown_us = d->playback_us;
     /* Let the first frame be drawn at once. */
     d->drawn_us = d->real_us - FRAME_MIN_US;
     d->cast = cast;
-    d->changed = true;
+    d->needs_redraw = true;
     /* Suggest some keys, but only to a person who may act and has no scenario to follow. */
-    d->first_start =
-        first && d->live && !d->readonly && !d->scripted && d->session->player.count == 0;
+    d->shows_welcome =
+        first && d->is_live && !d->is_readonly && !d->is_scripted && d->session->runner.count == 0;
 
     if (first && *warning != '\0') {
-        answer_refuse(d, "%s", warning);
-        d->answered_us += ANSWER_US; /* it is unexpected: keep it longer */
+        status_message_error(d, "%s", warning);
+        d->status_shown_us += MESSAGE_US; /* it is unexpected: keep it longer */
     }
 
-    if (d->next->two_worlds && !worlds_toggle(d))
-        menu_worlds(d);
+    if (d->next->has_comparison && !compare_mode_toggle(d))
+        menu_comparison(d);
     seek_begin(d);
     draw(d);
 
-    while (!d->over)
-        turn(d);
+    while (!d->should_exit)
+        iterate(d);
 
     /* A signal may have made a write fail before the loop saw it. */
-    dashboard_end_by_signal(d, display_take_signals().ending);
+    dashboard_end_by_signal(d, display_take_signals().terminating);
     display_close();
     /* A script that has failed can say why only now that the terminal is restored. */
     script_report(d);
-    return d->code;
+    return d->exit_code;
 }

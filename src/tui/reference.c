@@ -8,7 +8,7 @@
 #include "tui/widgets/page.h"
 
 const char *reference_view_name(int i) {
-    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
+    for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         if ((*page)->name != NULL && i-- == 0)
             return (*page)->name;
     }
@@ -16,12 +16,12 @@ const char *reference_view_name(int i) {
 }
 
 void reference_keys(struct manual *out) {
-    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
+    for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
         /* The keys that all pages share are listed only for the first page. */
-        const int count = keymap_in_manual(&pages_of_ring, *page, keys);
+        const int count = keymap_in_manual(&dashboard_pages, *page, keys);
         if (count > 0)
-            manual_head(out, (*page)->title);
+            manual_heading(out, (*page)->title);
         for (int i = 0; i < count; i++)
             manual_row(out, keys[i]->label, keys[i]->help);
     }

@@ -28,9 +28,9 @@
 #include "tui/terminal/display.h"
 #include "tui/themes.h"
 
-enum { TIMEOUT_S = 20, TEXT_BYTES_MAX = 400, STEPS_PER_TURN = 512 };
+enum { TIMEOUT_S = 20, TEXT_BYTES_MAX = 400, STEPS_PER_ITERATION = 512 };
 
-#define NOT_SHARED " for itself; name a file, or add --no-terminal"
+#define EXCLUSIVE_ADVICE " for itself; name a file, or add --no-terminal"
 
 enum { KEY, TYPE, PASTE, CLICK, WAIT, WAIT_NOT, SLEEP, PASS, SCREEN, RESIZE, TIMEOUT, QUIT, KINDS };
 
@@ -59,7 +59,7 @@ static struct script_step {
     int64_t us, timeout_us; /* to let pass; real time after which it fails */
     char text[TEXT_BYTES_MAX];
     int keys, pressed; /* of `codes` */
-    bool playing;
+    bool is_running;
     int64_t real_us, cluster_us; /* when it began */
 } step;
 static int codes[SCRIPT_BYTES_MAX / 2]; /* a key's name and a blank are at least two bytes */
@@ -71,7 +71,7 @@ static bool read_keys(struct reader *in) {
     do {
         const struct reader before = *in;
         const char *word = "";
-        const size_t length = reader_any(in, &word);
+        const size_t length = reader_any_word(in, &word);
         const int code = code_by_name(word, length);
         if (code == CODE_NONE) { /* ask for each name, so that the error lists them */
             *in = before;
@@ -81,7 +81,7 @@ static bool read_keys(struct reader *in) {
         }
 
         codes[step.keys++] = code;
-    } while (reader_more(in));
+    } while (reader_has_word(in));
     return true;
 }
 
@@ -90,7 +90,8 @@ static bool read_text(struct reader *in, bool bare) {
     if (reader_quoted(in, step.text, sizeof step.text))
         return true;
     /* in->failed tells a malformed quoted text, which is an error, from one without quotes. */
-    return (!in->failed && bare && reader_text(in, step.text, sizeof step.text)) || reader_fail(in);
+    return (!in->failed && bare && reader_rest_of_line(in, step.text, sizeof step.text)) ||
+           reader_fail(in);
 }
 
 /* Reads the text of `type` or `paste`, and stores a key for each character in `codes`.  A paste
@@ -136,7 +137,7 @@ static bool read_size(struct reader *in) {
     if (reader_word(in, "own"))
         return true;
 
-    const size_t length = reader_any(in, &word);
+    const size_t length = reader_any_word(in, &word);
     const char *x = memchr(word, 'x', length);
     if (x != NULL && text_parse_uint(word, (size_t)(x - word), &cols) &&
         text_parse_uint(x + 1, (size_t)(word + length - x - 1), &rows) && cols > 0 && rows > 0 &&
@@ -165,7 +166,7 @@ static bool read_statement(struct reader *in) {
     case PASTE:
         return read_typed(in);
     case CLICK:
-        if (reader_starts(in, "\""))
+        if (reader_starts_with_any(in, "\""))
             return read_text(in, false);
         if (!reader_int(in, "a row of the screen", 1, CELLS_ROWS_MAX, &row) ||
             !reader_int(in, "a column of the screen", 1, CELLS_COLS_MAX, &col))
@@ -175,7 +176,8 @@ static bool read_statement(struct reader *in) {
         return true;
     case WAIT:
     case WAIT_NOT:
-        return read_text(in, false) && (!reader_more(in) || read_duration(in, &step.timeout_us));
+        return read_text(in, false) &&
+               (!reader_has_word(in) || read_duration(in, &step.timeout_us));
     case SLEEP:
     case PASS:
         return read_duration(in, &step.us);
@@ -204,7 +206,7 @@ static bool read_step(void) {
         reader_init(in, line, length, NODES_MAX);
         if (in->failed)
             return false;
-        if (reader_more(in))
+        if (reader_has_word(in))
             return read_statement(in) && reader_end(in);
     }
 
@@ -212,7 +214,7 @@ static bool read_step(void) {
 }
 
 /* Makes these bytes the script, to be read from its first line. */
-static void go_to_start(const char *bytes, size_t length) {
+static void rewind_script(const char *bytes, size_t length) {
     script.at = bytes;
     script.end = bytes + length;
     script.line = 0;
@@ -230,10 +232,11 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
         return 1;
     }
 
-    for (go_to_start(bytes, length); read_step();) {
+    for (rewind_script(bytes, length); read_step();) {
         if (!has_terminal || step.kind != SCREEN || !text_equal(step.text, "-"))
             continue;
-        *error = (struct statement_error){ 0, step.column, "the dashboard has stdout" NOT_SHARED };
+        *error =
+            (struct statement_error){ 0, step.column, "the dashboard has stdout" EXCLUSIVE_ADVICE };
         return script.line;
     }
 
@@ -241,7 +244,7 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
     if (script.in.failed)
         return script.line;
 
-    go_to_start(bytes, length);
+    rewind_script(bytes, length);
     return 0;
 }
 
@@ -250,10 +253,10 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
     struct statement_error error;
     size_t length;
     if (from_stdin && has_terminal)
-        return setup_refuse("--keys -: the dashboard has stdin" NOT_SHARED);
+        return setup_usage_error("--keys -: the dashboard has stdin" EXCLUSIVE_ADVICE);
 
     const int code = setup_read(path, bytes, SCRIPT_BYTES_MAX, &length);
-    if (code != EXIT_HOLDS) {
+    if (code != EXIT_PASS) {
         print(stderr, "ringleader: cannot read %s: %s\n", path, strerror(errno));
         return code;
     }
@@ -262,7 +265,7 @@ int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX
     const uint32_t line = script_parse(bytes, length, has_terminal, &error);
     if (line != 0)
         print(stderr, "%s:%u:%u: %s\n", script.path, line, error.column, error.message);
-    return line != 0 ? EXIT_USAGE : EXIT_HOLDS;
+    return line != 0 ? EXIT_USAGE : EXIT_PASS;
 }
 
 /* ---- playing ---- */
@@ -289,23 +292,23 @@ static bool find_on_screen(const struct cells *cells, const char *text, struct t
  * ("-").  Returns false, with script.failure set, if the file cannot be written. */
 static bool write_screen(struct dashboard *d, const char *path) {
     if (text_equal(path, "-")) {
-        picture_write(d->cells, PICTURE_TEXT, d->theme, stdout);
+        screenshot_write(d->cells, SCREENSHOT_TEXT, d->theme, stdout);
         (void)fflush(stdout);
-        output_note(stdout);
-        d->over = ferror(stdout) != 0; /* output_end() says why */
+        output_record_error(stdout);
+        d->should_exit = ferror(stdout) != 0; /* output_end() says why */
         return true;
     }
 
-    enum picture_format format = PICTURE_TEXT;
+    enum screenshot_format format = SCREENSHOT_TEXT;
     /* An unknown extension leaves the format as it is. */
-    picture_format(path, &format);
+    screenshot_format(path, &format);
     /* A script may be hostile: the file must be new, below the working directory, and not reached
      * through a link. */
-    FILE *file = output_new(path, true, &script.failure);
+    FILE *file = output_create(path, true, &script.failure);
     if (file != NULL)
-        picture_write(d->cells, format, d->theme, file);
+        screenshot_write(d->cells, format, d->theme, file);
 
-    return output_close_new(file, path, &script.failure);
+    return output_close_created(file, path, &script.failure);
 }
 
 /* Tries the current step, and returns whether it, or one key of it, is done.  real_us and
@@ -317,7 +320,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     case CLICK:
     case WAIT:
     case WAIT_NOT:
-        if (d->changed)
+        if (d->needs_redraw)
             return false;
         if (step.kind == CLICK)
             key.code = CODE_MOUSE;
@@ -328,9 +331,9 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
             break;
         if (real_us < step.timeout_us)
             return false;
-        err_info_describe(&script.failure, "\"%.300s\" did not %s within %s", step.text,
-                          step.kind == WAIT_NOT ? "go away" : "appear",
-                          short_duration(step.timeout_us).data);
+        err_info_set(&script.failure, "\"%.300s\" did not %s within %s", step.text,
+                     step.kind == WAIT_NOT ? "go away" : "appear",
+                     short_duration(step.timeout_us).data);
         return false;
     case SLEEP:
         return real_us >= step.us;
@@ -339,12 +342,11 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
             return true;
         if ((real_us - step.timeout_us) / 20 < step.us)
             return false; /* it may just run slowly: allow for a twentieth of real time */
-        err_info_describe(&script.failure,
-                          "the cluster's clock did not move on by %s (is it stopped?)",
-                          short_duration(step.us).data);
+        err_info_set(&script.failure, "the cluster's clock did not move on by %s (is it stopped?)",
+                     short_duration(step.us).data);
         return false;
     case SCREEN:
-        return !d->changed && write_screen(d, step.text);
+        return !d->needs_redraw && write_screen(d, step.text);
     case RESIZE:
         /* The frame loop draws at this size from now on; 0 means the terminal's. */
         d->script_rows = step.row;
@@ -352,7 +354,7 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
         key.code = CODE_RESIZE;
         break;
     case QUIT:
-        d->over = true;
+        d->should_exit = true;
         return false;
     case TIMEOUT:
         return true;
@@ -366,19 +368,19 @@ static bool try_step(struct dashboard *d, int64_t real_us, int64_t cluster_us) {
     return true;
 }
 
-void script_play(struct dashboard *d) {
+void script_advance(struct dashboard *d) {
     /* The limit lets the frame loop draw and take signals during a long run of keys. */
-    for (int i = 0; i < STEPS_PER_TURN && d->scripted && !d->over; i++) {
+    for (int i = 0; i < STEPS_PER_ITERATION && d->is_scripted && !d->should_exit; i++) {
         /* A recording has no present; there the time that passes is that of the playback. */
-        const int64_t cluster_us = d->live ? d->present_us : d->playhead->t_us;
-        if (!step.playing && !read_step()) {
-            d->scripted = false;
-            d->over = !display_has_terminal(); /* no key would ever come */
+        const int64_t cluster_us = d->is_live ? d->present_us : d->playhead->t_us;
+        if (!step.is_running && !read_step()) {
+            d->is_scripted = false;
+            d->should_exit = !display_has_terminal(); /* no key would ever come */
             return;
         }
 
-        if (!step.playing) {
-            step.playing = true;
+        if (!step.is_running) {
+            step.is_running = true;
             step.real_us = d->real_us;
             step.cluster_us = cluster_us;
         }
@@ -387,15 +389,15 @@ void script_play(struct dashboard *d) {
             break;
 
         /* A statement with several keys stays the current one until its last is pressed. */
-        step.playing = step.pressed < step.keys;
+        step.is_running = step.pressed < step.keys;
     }
 
     if (script.failure.text[0] == '\0')
         return;
 
-    d->over = true; /* script_report() says why */
+    d->should_exit = true; /* script_report() says why */
     /* A file that cannot be written is the machine's fault; a wait in vain is a failed test. */
-    d->code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
+    d->exit_code = step.kind == SCREEN ? EXIT_ENVIRONMENT : EXIT_VIOLATED;
 }
 
 void script_report(const struct dashboard *d) {
@@ -404,5 +406,5 @@ void script_report(const struct dashboard *d) {
     print(stderr, "%s:%u:%u: %s%s\n", script.path, script.line, step.column, script.failure.text,
           step.kind == SCREEN ? "" : "; the screen shows:");
     if (step.kind != SCREEN)
-        picture_write(d->cells, PICTURE_TEXT, d->theme, stderr);
+        screenshot_write(d->cells, SCREENSHOT_TEXT, d->theme, stderr);
 }

@@ -19,6 +19,6 @@ uint32_t script_parse(const char *bytes, size_t length, bool has_terminal,
  * Prints errors on stderr and returns the exit code. */
 int script_load(const char *path, bool has_terminal, char bytes[SCRIPT_BYTES_MAX]);
 /* Plays as far as it can go now.  A failure ends the dashboard. */
-void script_play(struct dashboard *d);
+void script_advance(struct dashboard *d);
 /* Prints why the script has failed, if it has.  Call it once the terminal is restored. */
 void script_report(const struct dashboard *d);

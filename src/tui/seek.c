@@ -13,19 +13,19 @@
 #include "tui/widgets/page.h"
 
 enum {
-    TURN_US = 100000, /* a key waits at most this long, */
-    TURN_STEPS = 200, /* or for this many steps where real time stands still */
+    SLICE_US = 100000, /* a key waits at most this long, */
+    SLICE_STEPS = 200, /* or for this many steps where real time stands still */
 };
 
 static void open_view(struct dashboard *d) {
-    if (d->next->given->view != NULL)
-        page_open_named(d, d->next->given->view);
+    if (d->next->command_line->view != NULL)
+        page_open_named(d, d->next->command_line->view);
 }
 
 void seek_stop(struct dashboard *d) {
     engine_jump(&d->session->engine, d->present_us);
-    intake_events(d); /* the rest of this instant */
-    d->seeking = false;
+    ingest_events(d); /* the rest of this instant */
+    d->is_seeking = false;
     if (journal_is_replaying()) {
         lesson_resume(d);
         return;
@@ -33,46 +33,46 @@ void seek_stop(struct dashboard *d) {
 
     speed_apply(d);
     speed_set_paused(d, true);
-    answer_clear(d);
+    status_message_clear(d);
     open_view(d);
 }
 
 /* Simulates a part of the way.  Returns false once there is nothing left to simulate. */
 static bool advance(struct dashboard *d) {
     const bool replays = journal_is_replaying();
-    int64_t to_us = replays ? d->present_us : d->next->given->at_us;
-    if (replays && d->up_to_date && !journal_replay_step(d, &to_us))
+    int64_t to_us = replays ? d->present_us : d->next->command_line->at_us;
+    if (replays && d->is_up_to_date && !journal_replay_step(d, &to_us))
         return false;
 
     engine_jump(&d->session->engine, to_us);
-    intake_events(d);
-    return !d->ended && (replays || !d->up_to_date);
+    ingest_events(d);
+    return !d->has_ended && (replays || !d->is_up_to_date);
 }
 
 void seek_continue(struct dashboard *d) {
-    const int64_t until_us = clock_now_us() + TURN_US;
-    for (int i = 0; i < TURN_STEPS && clock_now_us() < until_us; i++) {
+    const int64_t until_us = clock_now_us() + SLICE_US;
+    for (int i = 0; i < SLICE_STEPS && clock_now_us() < until_us; i++) {
         if (!advance(d)) {
             seek_stop(d);
             return;
         }
     }
 
-    answer_with(d, "on the way to the moment that was asked for; any key stops here");
+    status_message_info(d, "on the way to the moment that was asked for; any key stops here");
 }
 
 void seek_begin(struct dashboard *d) {
     const bool first = d->next->number == 1;
     journal_begin_run(d);
-    if (journal_is_replaying() || (first && d->live && d->next->given->has_at)) {
-        d->seeking = true;
-        d->first_start = false;
+    if (journal_is_replaying() || (first && d->is_live && d->next->command_line->has_at)) {
+        d->is_seeking = true;
+        d->shows_welcome = false;
         seek_continue(d);
         return;
     }
 
-    if (d->live)
-        intake_events(d);
+    if (d->is_live)
+        ingest_events(d);
     if (first)
         open_view(d);
 }

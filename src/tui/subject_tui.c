@@ -12,20 +12,20 @@
 
 const char *subject_phrase(const struct subject *subject, enum tui_phrase phrase) {
 #define X(symbol, words) words,
-    static const char *const usual[] = { PHRASES(X) };
+    static const char *const defaults[] = { PHRASES(X) };
 #undef X
-    const char *own = subject_tui_of(subject)->phrases[phrase];
-    return own != NULL ? own : usual[phrase];
+    const char *custom = subject_tui_of(subject)->phrases[phrase];
+    return custom != NULL ? custom : defaults[phrase];
 }
 
 /* Returns whether a running node is cut off from every working leader, or reports that it knows
  * none.  A node that still believes in a dead leader is leaderless, too. */
 static bool is_leaderless(const struct state *state, uint8_t node, int64_t now_us) {
-    if (!set_has(state_awake(state), node))
+    if (!set_has(state_running(state), node))
         return false;
 
-    const bool reports_leader = !state->subject->is_polled && !state->node[node].silent;
-    if (reports_leader && state_acknowledged(state, node, now_us) == NODE_NONE)
+    const bool reports_leader = !state->subject->is_polled && !state->node[node].reports_no_leader;
+    if (reports_leader && state_accepted_leader(state, node, now_us) == NODE_NONE)
         return true;
 
     for (uint8_t other = 0; other < state->elect.nodes; other++) {
@@ -36,27 +36,29 @@ static bool is_leaderless(const struct state *state, uint8_t node, int64_t now_u
     return true;
 }
 
-struct node_look subject_node_look(const struct state *state, uint8_t node, int64_t now_us) {
+struct node_appearance subject_node_appearance(const struct state *state, uint8_t node,
+                                               int64_t now_us) {
     const struct subject_tui *tui = subject_tui_of(state->subject);
     const enum node_status status = state_status(state, node, now_us);
-    struct node_look look = { .status = status, .look = look_of_status[status] };
+    struct node_appearance appearance = { .status = status,
+                                          .appearance = appearance_of_status[status] };
 
-    look.is_leaderless = !tui->hides_election && is_leaderless(state, node, now_us);
-    if (look.is_leaderless && status == STATUS_FOLLOWER) {
-        look.look.style = STYLE_WARN;
-        look.look.glyph = "○";
+    appearance.is_leaderless = !tui->hides_election && is_leaderless(state, node, now_us);
+    if (appearance.is_leaderless && status == STATUS_FOLLOWER) {
+        appearance.appearance.style = STYLE_WARN;
+        appearance.appearance.glyph = "○";
     }
 
     if (tui->describe_node != NULL)
-        tui->describe_node(state, node, now_us, &look);
-    return look;
+        tui->describe_node(state, node, now_us, &appearance);
+    return appearance;
 }
 
 struct run_title subject_title(const struct trace_header *header, int cols) {
     const struct subject_tui *tui = subject_tui_of(header->subject);
     struct run_title title = { .product = "",
                                .command = header->programs.command,
-                               .in_verdict = "" };
+                               .verdict_name = "" };
 
     if (tui->describe_title != NULL)
         tui->describe_title(header, cols, &title);
@@ -65,9 +67,9 @@ struct run_title subject_title(const struct trace_header *header, int cols) {
 
 struct glyph subject_glyph(const struct subject *subject, const struct event *event) {
     const struct glyph *glyphs = subject_tui_of(subject)->glyphs;
-    if (event->kind != EVENT_OWN || glyphs == NULL)
-        return look_of_event(event);
+    if (event->kind != EVENT_CUSTOM || glyphs == NULL)
+        return appearance_of_event(event);
 
-    const struct glyph own = glyphs[event->own_info - subject_trace_of(subject)->events];
-    return own.symbol != NULL ? own : look_of_event(event);
+    const struct glyph custom = glyphs[event->custom_info - subject_trace_of(subject)->events];
+    return custom.symbol != NULL ? custom : appearance_of_event(event);
 }

@@ -45,76 +45,76 @@ static struct next_run next;
 
 /* Returns whether the trace to be replayed comes from stdin, which then is not the keyboard. */
 static bool reads_stdin(const struct tui_options *options) {
-    return options->recorded &&
+    return options->is_replay &&
            (text_equal(options->sources[0], "-") || text_equal(options->sources[0], "/dev/stdin"));
 }
 
 /* Reports that `stream` ("stdin" or "stdout") is not a terminal, says what to run instead, and
  * returns the exit code.  A file that cannot be read is reported instead, as the more important
  * error. */
-static int refuse_without_terminal(const struct tui_options *options, const char *stream) {
+static int reject_without_terminal(const struct tui_options *options, const char *stream) {
     struct trace_source source;
     struct err_info info = { "" };
-    struct text instead = text_local(220);
-    if (options->recorded) {
+    struct text alternative = text_local(220);
+    if (options->is_replay) {
         /* Open the trace only to learn whether it can be read. */
         const enum err err = trace_source_open(&source, options->sources[0], &info);
         if (err != ERR_NONE)
             return exit_code_report(err, &info);
 
         trace_source_close(&source);
-        text_add(&instead, "explain -vv");
+        text_add(&alternative, "explain -vv");
         for (int i = 0; i < options->source_count; i++) {
-            text_add_char(&instead, ' ');
-            text_add_shell_path(&instead, options->sources[i]);
+            text_add_char(&alternative, ' ');
+            text_add_shell_path(&alternative, options->sources[i]);
         }
     } else {
-        struct diagnostics wrong = { .exit = EXIT_HOLDS };
+        struct diagnostics diagnostics = { .exit = EXIT_PASS };
         if (options->source_count > 0)
-            free(setup_load(options->sources[0], &wrong));
-        if (wrong.exit != EXIT_HOLDS)
-            return diagnostics_print(&wrong);
+            free(setup_load(options->sources[0], &diagnostics));
+        if (diagnostics.exit != EXIT_PASS)
+            return diagnostics_print(&diagnostics);
 
-        text_add(&instead, "run SCENARIO   (ringleader list scenarios)");
+        text_add(&alternative, "run SCENARIO   (ringleader list scenarios)");
     }
 
-    err_info_describe(&info,
-                      "the dashboard needs a terminal, but %s is not one\n"
-                      "            headless: ringleader %s",
-                      stream, instead.data);
+    err_info_set(&info,
+                 "the dashboard needs a terminal, but %s is not one\n"
+                 "            headless: ringleader %s",
+                 stream, alternative.data);
     return exit_code_report(ERR_NO_TERMINAL, &info);
 }
 
 /* Checks that the second world of --beside can be opened next to the run with the header
  * `first`, and returns an exit code.  Only the first run needs this: a later one reports it on
  * the screen. */
-static int check_beside(const struct trace_header *first) {
-    struct err_info why;
-    if (next.number > 1 || next.given->beside == NULL)
-        return EXIT_HOLDS;
-    if (first->subject->runs_in_real_time && next.given->recorded)
-        return setup_refuse(
+static int check_comparison(const struct trace_header *first) {
+    struct err_info error;
+    if (next.number > 1 || next.command_line->compare == NULL)
+        return EXIT_PASS;
+    if (first->subject->runs_in_real_time && next.command_line->is_replay)
+        return setup_usage_error(
             "--beside: this cluster cannot be simulated; see ringleader run --with");
 
     /* Open it once only to see whether that works; the dashboard opens its own. */
-    struct second_run *trial = second_run_open(first, &next.second, &why);
+    struct comparison *trial = comparison_open(first, &next.comparison, &error);
     if (trial == NULL)
-        return setup_refuse("--beside: %s", why.text);
+        return setup_usage_error("--beside: %s", error.text);
 
-    second_run_close(trial);
-    return EXIT_HOLDS;
+    comparison_close(trial);
+    return EXIT_PASS;
 }
 
 /* Opens the files of --trace and --record, and returns an exit code.  It creates neither unless
  * both may be written.  The asciicast is opened only once, and goes on through all runs. */
-static int open_outputs(const struct tui_options *options, struct cast *cast) {
+static int open_outputs(const struct tui_options *options, struct asciicast *cast) {
     const char *trace = options->trace;
     const char *record = cast->file == NULL ? options->record : NULL;
     struct err_info info;
     if ((trace != NULL && text_equal(trace, "-")) || (record != NULL && text_equal(record, "-")))
-        return setup_refuse("the dashboard has stdout for itself; name a file instead of -");
-    if (record != NULL && picture_format(record, &(enum picture_format){ 0 }))
-        return setup_refuse("--record writes an asciicast; name it NAME.cast");
+        return setup_usage_error("the dashboard has stdout for itself; name a file instead of -");
+    if (record != NULL && screenshot_format(record, &(enum screenshot_format){ 0 }))
+        return setup_usage_error("--record writes an asciicast; name it NAME.cast");
     if ((trace != NULL && output_check(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE,
                                        &info) != ERR_NONE) ||
         (record != NULL && output_check(tui_options_overwrite_policy(options), record,
@@ -125,15 +125,15 @@ static int open_outputs(const struct tui_options *options, struct cast *cast) {
         FILE *file = output_open(tui_options_overwrite_policy(options), trace, OUTPUT_TRACE, &info);
         if (file == NULL)
             return exit_code_report(ERR_WRITE, &info);
-        session_write(&session, file);
+        session_write_trace(&session, file);
     }
 
     if (record == NULL)
-        return EXIT_HOLDS;
+        return EXIT_PASS;
 
     cast->file =
         output_open(tui_options_overwrite_policy(options), record, OUTPUT_RECORDING, &info);
-    return cast->file != NULL ? EXIT_HOLDS : exit_code_report(ERR_WRITE, &info);
+    return cast->file != NULL ? EXIT_PASS : exit_code_report(ERR_WRITE, &info);
 }
 
 /* Is the scenario, which may be NULL, part of the course, or does it wait for a reader? */
@@ -142,7 +142,7 @@ static bool is_lesson(const struct scenario *scenario) {
         return false;
 
     const struct builtin *builtin = builtin_find(scenario->header.name);
-    if (builtin != NULL && builtin - builtins < course_count())
+    if (builtin != NULL && builtin - builtins < lesson_count())
         return true;
 
     for (int i = 0; i < scenario->count; i++) {
@@ -161,21 +161,23 @@ static bool has_verdict(void) {
     if (is_lesson(scenario))
         return false;
 
-    const bool is_scripted = next.given->keys != NULL || (scenario != NULL && scenario->count > 0);
-    return is_scripted || session.recorded || verdict_expectations(&session.monitor.verdict) > 0;
+    const bool is_scripted =
+        next.command_line->keys != NULL || (scenario != NULL && scenario->count > 0);
+    return is_scripted || session.recorded ||
+           verdict_expectation_count(&session.monitor.verdict) > 0;
 }
 
 /* Opens the outputs of the open session, and shows it until the dashboard is over.  `warning` is
  * shown first, unless it is "".  Returns an exit code. */
-static int show_session(const char *warning, struct cast *cast) {
+static int show_session(const char *warning, struct asciicast *cast) {
     const struct tui_options *options = &next.options;
     /* The pipe on stdin brings the recording, so stdin is replaced by the terminal for the keys. */
     if (reads_stdin(options) && !options->no_terminal)
         display_reopen_stdin(); /* the recording has its own descriptor by now */
-    int code = check_beside(&session.header);
-    if (code == EXIT_HOLDS)
+    int code = check_comparison(&session.header);
+    if (code == EXIT_PASS)
         code = open_outputs(options, cast);
-    if (code != EXIT_HOLDS)
+    if (code != EXIT_PASS)
         return code;
 
     if (!loop_open(&dashboard, &session, &next))
@@ -185,9 +187,9 @@ static int show_session(const char *warning, struct cast *cast) {
     session_count_unreached(&session);
     /* A script without a terminal prints only the screens that it asks for.  After an error of
      * the terminal or the script, a PASS would contradict the exit code. */
-    const bool has_error = code != EXIT_HOLDS && code <= EXIT_SIGNAL_BASE;
+    const bool has_error = code != EXIT_PASS && code <= EXIT_SIGNAL_BASE;
     if (!options->no_terminal && !has_error && has_verdict())
-        final_verdict_note(&dashboard);
+        final_verdict_capture(&dashboard);
 
     loop_close(&dashboard);
     return code;
@@ -195,31 +197,32 @@ static int show_session(const char *warning, struct cast *cast) {
 
 /* Opens the run that `next` describes, with this scenario (NULL: none), shows it and closes it.
  * By then `next` may describe another run.  Returns an exit code. */
-static int show_run(const struct scenario *scenario, const char *warning, struct cast *cast) {
-    const struct tui_options *given = next.given;
-    const bool replay = given->recorded;
-    const struct session_options opening = { .header = &next.header,
-                                             .trace_path = replay ? given->sources[0] : NULL,
-                                             .scenario = scenario,
-                                             .clock = CLOCK_PACED,
-                                             .interactive = true };
-    diagnostics_print(&next.wrong); /* only warnings are left */
+static int show_run(const struct scenario *scenario, const char *warning, struct asciicast *cast) {
+    const struct tui_options *command_line = next.command_line;
+    const bool replay = command_line->is_replay;
+    const struct session_options open_options = { .header = &next.header,
+                                                  .trace_path =
+                                                      replay ? command_line->sources[0] : NULL,
+                                                  .scenario = scenario,
+                                                  .clock = CLOCK_PACED,
+                                                  .interactive = true };
+    diagnostics_print(&next.diagnostics); /* only warnings are left */
     /* Whatever is running must be cleaned up, so signals are noted rather than fatal. */
     if (!replay)
         signals_install();
 
-    /* Without a terminal only threads need real time.  clock_still() lets time
+    /* Without a terminal only threads need real time.  clock_set_manual() lets time
      * pass only by waiting, so that every machine draws the same frames. */
-    if (given->no_terminal && (replay || next.header.engine == ENGINE_SIM))
-        clock_still();
-    if (session_open(&session, &opening) != ERR_NONE)
+    if (command_line->no_terminal && (replay || next.header.engine == ENGINE_SIM))
+        clock_set_manual();
+    if (session_open(&session, &open_options) != ERR_NONE)
         return exit_code_report(session.err, &session.info);
 
     const int shown = show_session(warning, cast);
     /* Stop the nodes, and pass on the number of the signal that ended the dashboard, or 0. */
     session_end_by_signal(&session, shown > EXIT_SIGNAL_BASE ? shown - EXIT_SIGNAL_BASE : 0);
     const int closed = exit_code_report(session_close(&session), &session.info);
-    if (shown != EXIT_HOLDS)
+    if (shown != EXIT_PASS)
         return shown;
 
     /* What was left unplayed is no failure. */
@@ -229,29 +232,29 @@ static int show_run(const struct scenario *scenario, const char *warning, struct
 /* Reads the script of keys into `script`, and shows one run after another.  Returns an exit code.
  */
 static int show_runs(const struct tui_options *options, char script[SCRIPT_BYTES_MAX],
-                     struct cast *cast) {
+                     struct asciicast *cast) {
     const char *keys = options->keys;
-    int code = keys != NULL ? script_load(keys, !options->no_terminal, script) : EXIT_HOLDS;
+    int code = keys != NULL ? script_load(keys, !options->no_terminal, script) : EXIT_PASS;
 
     struct tui_options with_config = *options;
-    char warning[ANSWER_BYTES] = "";
+    char warning[STATUS_MESSAGE_BYTES] = "";
     if (keys == NULL)
         config_read(&with_config, warning); /* a script must always do the same */
     progress_read(&with_config);
 
-    if (code == EXIT_HOLDS)
-        code = next_first(&next, &with_config);
+    if (code == EXIT_PASS)
+        code = next_run_first(&next, &with_config);
 
     /* Each run owns its scenario, because `next` may be loaded with another while it is shown. */
-    for (bool goes_on = code == EXIT_HOLDS; goes_on;) {
+    for (bool has_next = code == EXIT_PASS; has_next;) {
         struct scenario *scenario = next.scenario;
         next.scenario = NULL;
-        next.begins = false;
+        next.is_starting = false;
         const int shown = show_run(scenario, warning, cast);
         free(scenario);
         /* A signal decides the exit code; otherwise the most important one of all runs does. */
         code = shown > EXIT_SIGNAL_BASE ? shown : exit_code_worse(code, shown);
-        goes_on = next.begins && (shown <= EXIT_VIOLATED || shown == EXIT_INCONCLUSIVE);
+        has_next = next.is_starting && (shown <= EXIT_VIOLATED || shown == EXIT_INCONCLUSIVE);
     }
 
     free(next.scenario);
@@ -276,7 +279,7 @@ int tui_main(const struct tui_options *options) {
     const bool in = isatty(STDIN_FILENO) != 0 || (out && reads_stdin(options));
     const bool no_terminal = options->no_terminal;
     if (!no_terminal && (!in || !out))
-        return refuse_without_terminal(options, !in ? "stdin" : "stdout");
+        return reject_without_terminal(options, !in ? "stdin" : "stdout");
 
     /* Curses would allocate a screen of whatever size these claim.  Changing the environment is
      * only safe before the nodes' threads start. */
@@ -284,11 +287,11 @@ int tui_main(const struct tui_options *options) {
     (void)unsetenv("COLUMNS");
 
     /* The program that a trace names is not trusted. */
-    if (options->recorded)
-        programs_instead(options->settings.programs.command);
+    if (options->is_replay)
+        programs_set_trusted(options->settings.programs.command);
 
     char *script = malloc(SCRIPT_BYTES_MAX);
-    struct cast *cast = calloc(1, sizeof *cast);
+    struct asciicast *cast = calloc(1, sizeof *cast);
     const int code = script != NULL && cast != NULL ? show_runs(options, script, cast)
                                                     : exit_code_report(ERR_NO_MEMORY, NULL);
     free(script);

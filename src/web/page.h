@@ -8,27 +8,27 @@
 #include "tui/model/dashboard.h"
 
 /* Ends a sentence about what a page cannot do. */
-#define PAGE_ADVICE "for that, get ringleader's source and type `make run`"
+#define NATIVE_BUILD_ADVICE "for that, get ringleader's source and type `make run`"
 
 #ifdef __wasm__
-#define OF_PAGE(name) __attribute__((import_module("page"), import_name(name)))
+#define JS_IMPORT(name) __attribute__((import_module("page"), import_name(name)))
 #else
-#define OF_PAGE(name)
+#define JS_IMPORT(name)
 #endif
 
 /* Returns when a key is there, or after so long; -1: for ever.  Meanwhile the program is unwound
  * (--asyncify in web.mk), so no caller of this may be reached through a pointer. */
-OF_PAGE("wait") void page_wait(int ms);
+JS_IMPORT("wait") void page_wait(int ms);
 /* Takes the next key: its name (code_names, or "Click"), with a NUL.  False: none is there. */
-OF_PAGE("key") bool page_key(char *name, size_t bytes, int *row, int *col);
+JS_IMPORT("key") bool page_key(char *name, size_t bytes, int *row, int *col);
 /* Gives the size of the screen, in cells. */
-OF_PAGE("size") void page_size(int *rows, int *cols);
+JS_IMPORT("size") void page_size(int *rows, int *cols);
 /* what: "light", "contrast", "forced" (colours), "calm" (reduced motion) or "touch". */
-OF_PAGE("prefers") bool page_prefers(const char *what, size_t length);
+JS_IMPORT("prefers") bool page_prefers(const char *preference, size_t length);
 /* Has the page shown the last frame? */
-OF_PAGE("ready") bool page_is_ready(void);
+JS_IMPORT("ready") bool page_is_ready(void);
 /* json: see frame_write() in web_display.c. */
-OF_PAGE("frame") void page_frame(const char *json, size_t length);
+JS_IMPORT("frame") void page_frame(const char *json, size_t length);
 
 /* ---- parts of a frame (web_controls.c) */
 
@@ -42,6 +42,6 @@ OF_PAGE("frame") void page_frame(const char *json, size_t length);
 void buttons_write(struct dashboard *d, struct writer *json);
 
 /* "says": sentences about the current state.  A screen reader speaks the new ones, so none of them
- * changes with time alone.  The description of the page is renewed only if `keyed` says that a key
- * was pressed since the last frame. */
-void spoken_write(const struct dashboard *d, bool keyed, struct writer *json);
+ * changes with time alone.  The description of the page is renewed only if `was_key_pressed` says
+ * that a key was pressed since the last frame. */
+void screen_reader_write(const struct dashboard *d, bool was_key_pressed, struct writer *json);

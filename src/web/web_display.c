@@ -41,7 +41,8 @@ static bool is_foreign(const struct cells *cells, int row, int col) {
     if (col >= cells->cols)
         return false;
     const struct cell *cell = &cells->cell[row][col];
-    return cell_is_foreign(cell) || (col + 1 < cells->cols && cell[1].rune == RUNE_RIGHT_HALF);
+    return cell_has_uncertain_width(cell) ||
+           (col + 1 < cells->cols && cell[1].rune == RUNE_RIGHT_HALF);
 }
 
 /* Returns whether the cell at `col` belongs to the slice that begins at column `first`.  A slice
@@ -52,8 +53,9 @@ static bool continues_slice(const struct cells *cells, int row, int first, int c
     const struct cell *head = &cells->cell[row][first], *cell = &cells->cell[row][col];
     if (cell->rune == RUNE_RIGHT_HALF)
         return true;
-    if (cell_look(head) != cell_look(cell) || (cells->under[row][first].on != CLICK_NOTHING) !=
-                                                  (cells->under[row][col].on != CLICK_NOTHING))
+    if (cell_style_key(head) != cell_style_key(cell) ||
+        (cells->click_at[row][first].target != CLICK_NOTHING) !=
+            (cells->click_at[row][col].target != CLICK_NOTHING))
         return false;
     if (is_foreign(cells, row, first))
         /* A blank stays in the slice if foreign text follows it. */
@@ -62,14 +64,14 @@ static bool continues_slice(const struct cells *cells, int row, int first, int c
     if (head->rune < 0x80)
         return cell->rune < 0x80 && cell->mark[0] == 0;
 
-    return head->rune == cell->rune && cell->mark[0] == 0 && picture_stroke(head->rune) != NULL;
+    return head->rune == cell->rune && cell->mark[0] == 0 && screenshot_stroke(head->rune) != NULL;
 }
 
 /* Writes the slice that begins at column `first` in the form that frame_write() describes, and
  * returns the column after it. */
 static int write_slice(struct writer *json, const struct cells *cells, int row, int first) {
     char buffer[CELLS_ROW_BYTES];
-    struct text text = text_in(buffer, sizeof buffer);
+    struct text text = text_init(buffer, sizeof buffer);
     const struct cell *line = cells->cell[row];
     int col = first;
     do
@@ -78,8 +80,8 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
 
     writer_begin(json, NULL, '[');
     writer_put(json, NULL, buffer);
-    writer_put(json, NULL, cell_look(&line[first]));
-    writer_put(json, NULL, (cells->under[row][first].on != CLICK_NOTHING) ? 1 : 0);
+    writer_put(json, NULL, cell_style_key(&line[first]));
+    writer_put(json, NULL, (cells->click_at[row][first].target != CLICK_NOTHING) ? 1 : 0);
     if (is_foreign(cells, row, first))
         writer_put(json, NULL, col - first);
 
@@ -93,15 +95,13 @@ static int write_slice(struct writer *json, const struct cells *cells, int row, 
  *             is only given for foreign text
  *   looks     by LOOK, [INK, PAPER, ATTRIBUTES] with 0xRRGGBB and THEME_BOLD and the like; and
  *   keyLook   the LOOK of keys; and
- *   strokes   {CHARACTER: [WIDTH, PATH]} of picture_stroke(); all three only if `themed`
- *   timeline  its row, or -1
- *   typing    a line is typed
- *   wrong     what is wrong with it
- *   scrolls   the wheel has a meaning
- *   lesson    a page of a lesson is shown
- * and what buttons_write() and spoken_write() add.  `keyed` says that a key was pressed since the
- * last frame, and `themed` that the theme has changed. */
-static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out) {
+ *   strokes   {CHARACTER: [WIDTH, PATH]} of screenshot_stroke(); all three only if
+ * `is_theme_changed` timeline  its row, or -1 typing    a line is typed wrong     what is wrong
+ * with it scrolls   the wheel has a meaning lesson    a page of a lesson is shown and what
+ * buttons_write() and screen_reader_write() add.  `was_key_pressed` says that a key was pressed
+ * since the last frame, and `is_theme_changed` that the theme has changed. */
+static void frame_write(struct dashboard *d, bool was_key_pressed, bool is_theme_changed,
+                        FILE *out) {
     const struct cells *cells = d->cells;
     const struct page *page = page_on_top(d);
     struct writer json = { .out = out };
@@ -118,16 +118,16 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     }
 
     writer_end(&json);
-    if (themed) {
+    if (is_theme_changed) {
         writer_begin(&json, "looks", '[');
 
         /* Each style has two looks: the even one as it is, the odd one reversed. */
         for (int i = 0; i < 2 * STYLE_COUNT; i++) {
-            const struct theme_look look = theme_look(d->theme, DEPTH_256, (enum style)(i / 2));
+            const struct theme_attrs style = theme_attrs(d->theme, DEPTH_256, (enum style)(i / 2));
             writer_begin(&json, NULL, '[');
-            writer_put(&json, NULL, theme_ink(d->theme, look));
-            writer_put(&json, NULL, theme_paper(d->theme, look));
-            writer_put(&json, NULL, look.attributes ^ (i % 2 != 0 ? THEME_REVERSE : 0));
+            writer_put(&json, NULL, theme_foreground_rgb(d->theme, style));
+            writer_put(&json, NULL, theme_background_rgb(d->theme, style));
+            writer_put(&json, NULL, style.attributes ^ (i % 2 != 0 ? THEME_REVERSE : 0));
             writer_end(&json);
         }
 
@@ -137,12 +137,12 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
         writer_begin(&json, "strokes", '{');
 
         for (uint32_t rune = LINES_FIRST; rune < LINES_END; rune++) {
-            const struct picture_stroke *stroke = picture_stroke(rune);
+            const struct screenshot_stroke *stroke = screenshot_stroke(rune);
             struct text name = text_local(CELL_BYTES + 1);
             if (stroke == NULL)
                 continue;
 
-            text_add_code(&name, rune);
+            text_add_codepoint(&name, rune);
             writer_begin(&json, name.data, '[');
             writer_put(&json, NULL, stroke->width);
             writer_put(&json, NULL, stroke->path);
@@ -158,19 +158,19 @@ static void frame_write(struct dashboard *d, bool keyed, bool themed, FILE *out)
     writer_bool(&json, "scrolls", keymap_find(d, CODE_WHEEL_UP) != NULL);
     writer_put(&json, "lesson", dashboard_shows_lesson(d));
     buttons_write(d, &json);
-    spoken_write(d, keyed, &json);
+    screen_reader_write(d, was_key_pressed, &json);
     writer_end(&json);
 }
 
 /* ---- the display ----------------------------------------------------------------------------- */
 
-enum { CALM_FRAME_US = 2000000 }; /* between frames, with reduced motion */
+enum { REDUCED_MOTION_FRAME_US = 2000000 }; /* between frames, with reduced motion */
 
-static bool keyed = true; /* since the last frame */
+static bool was_key_pressed = true; /* since the last frame */
 
 /* Returns whether the browser reports a preference of the user's, such as "light" or "calm". */
-static bool prefers(const char *what) {
-    return page_prefers(what, strlen(what));
+static bool prefers(const char *preference) {
+    return page_prefers(preference, strlen(preference));
 }
 
 enum err display_open(bool terminal, struct err_info *info) {
@@ -187,7 +187,7 @@ struct display_traits display_traits(void) {
         .has_fixed_width = true,
         .is_touch = prefers("touch"),
         .reduces_motion = prefers("calm"),
-        .instead_of_quit = "close the tab to quit",
+        .quit_hint = "close the tab to quit",
     };
 }
 
@@ -203,7 +203,7 @@ void display_size(int *rows, int *cols) {
 
 /* Uses the browser's theme until the user chooses one. */
 static void follow_theme(struct dashboard *d) {
-    if (d->theme_chosen)
+    if (d->is_theme_chosen)
         return;
 
     const bool light = prefers("light");
@@ -224,40 +224,40 @@ static uint32_t mix(uint32_t hash, uint32_t value) {
 /* Returns the hash with what a view shows at now_us mixed in: how far its story has come, and
  * each node's status, term, vote and leader. */
 static uint32_t mix_view(uint32_t hash, const struct view *view, int64_t now_us) {
-    struct story story = view->story;
-    story_time(&story, view->state, now_us);
-    hash = mix(mix(hash, (uint32_t)story.began_us), (uint32_t)story.count);
+    struct incident incident = view->incident;
+    incident_on_time(&incident, view->state, now_us);
+    hash = mix(mix(hash, (uint32_t)incident.began_us), (uint32_t)incident.count);
 
     for (uint8_t i = 0; i < view->nodes; i++) {
         const struct state_node *node = &view->state->node[i];
         hash = mix(mix(hash, state_status(view->state, i, now_us)), node->term);
-        hash = mix(mix(hash, node->voted), node->follows);
+        hash = mix(mix(hash, node->voted_for), node->follows);
     }
 
     return hash;
 }
 
 /* A hash that changes with every event but the passing of time and heartbeats. */
-static uint32_t news_hash(const struct dashboard *d) {
-    uint32_t hash = mix((uint32_t)d->session->player.index, (uint32_t)d->session->player.page);
+static uint32_t content_hash(const struct dashboard *d) {
+    uint32_t hash = mix((uint32_t)d->session->runner.index, (uint32_t)d->session->runner.page);
     /* The answer's length stands in for its text: a change that is missed only delays a frame. */
-    hash = mix(mix(hash, (uint32_t)strlen(d->answer)), dashboard_time_is_stopped(d));
+    hash = mix(mix(hash, (uint32_t)strlen(d->status_message)), dashboard_time_is_stopped(d));
     hash = mix_view(hash, d->view, d->now_us);
-    if (d->second == NULL)
+    if (d->comparison == NULL)
         return hash;
     /* The second run may lag behind the first, so it has a time of its own. */
-    return mix_view(hash, second_run_view(d->second, d->now_us),
-                    second_run_time_us(d->second, d->now_us));
+    return mix_view(hash, comparison_view(d->comparison, d->now_us),
+                    comparison_time_us(d->comparison, d->now_us));
 }
 
 bool display_draw(const struct cells *cells, enum theme theme) {
     /* If the user prefers reduced motion, frames in which things only move are skipped, but for one
-     * every CALM_FRAME_US. */
+     * every REDUCED_MOTION_FRAME_US. */
 
     /* What the last frame had.  THEME_COUNT is no theme, so the first frame sends the looks. */
     static struct sent {
         enum theme theme;
-        uint32_t news;
+        uint32_t content;
         int64_t real_us;
     } sent = { .theme = THEME_COUNT };
     /* A frame needs more than the cells, so this takes the program's one dashboard, whose cells
@@ -265,9 +265,10 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     struct dashboard *d = tui_dashboard();
     REQUIRE(cells == d->cells);
 
-    const uint32_t news = news_hash(d);
-    const bool only_moves = !keyed && !dashboard_time_is_stopped(d) && news == sent.news;
-    if (only_moves && prefers("calm") && d->real_us - sent.real_us < CALM_FRAME_US)
+    const uint32_t content = content_hash(d);
+    const bool is_only_animation =
+        !was_key_pressed && !dashboard_time_is_stopped(d) && content == sent.content;
+    if (is_only_animation && prefers("calm") && d->real_us - sent.real_us < REDUCED_MOTION_FRAME_US)
         return true;
 
     follow_theme(d);
@@ -278,16 +279,16 @@ bool display_draw(const struct cells *cells, enum theme theme) {
     if (out == NULL)
         return false;
 
-    frame_write(d, keyed, d->theme != sent.theme, out);
-    const bool whole = fclose(out) == 0;
-    if (whole)
+    frame_write(d, was_key_pressed, d->theme != sent.theme, out);
+    const bool is_complete = fclose(out) == 0;
+    if (is_complete)
         page_frame(json, length);
     free(json);
-    if (!whole)
+    if (!is_complete)
         return false;
 
-    sent = (struct sent){ d->theme, news, d->real_us };
-    keyed = false;
+    sent = (struct sent){ d->theme, content, d->real_us };
+    was_key_pressed = false;
     return true;
 }
 
@@ -306,7 +307,7 @@ struct term_key display_read(void) {
     key.code = strcmp(name, "Click") == 0 ? CODE_MOUSE : code_by_name(name, strlen(name));
     if (key.code == CODE_NONE)
         key.code = CODE_OTHER;
-    keyed = true;
+    was_key_pressed = true;
     return key;
 }
 

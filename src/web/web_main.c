@@ -34,7 +34,7 @@ static void on_require_failed(const char *text) {
 int main(int argc, char **argv) {
     struct options options;
     struct err_info info = { "" };
-    subjects_use(subjects);
+    subjects_register(subjects);
     command_set.list = commands;
     program_version = "ringleader " VERSION;
     require_on_failure = on_require_failed;
@@ -45,11 +45,11 @@ int main(int argc, char **argv) {
 
     const struct subcommand *command = subcommand_find(options.command);
     if (options_has(&options, "help") || options_has(&options, "version"))
-        return setup_refuse("this is %s; ? shows its help", program_version);
+        return setup_usage_error("this is %s; ? shows its help", program_version);
 
     if (!settings_have(&options.settings, SETTING_ENGINE)) {
         options.settings.engine = ENGINE_SIM;
-        options.settings.given |= SETTING_BIT(ENGINE);
+        options.settings.specified |= SETTING_BIT(ENGINE);
     }
 
     if (command == &cmd_run)
@@ -58,6 +58,6 @@ int main(int argc, char **argv) {
     /* The dashboard waits for keys, and meanwhile Asyncify unwinds the call stack.  That is
      * built to follow direct calls only, so tui_main() must not be reached through
      * command->main. */
-    const struct tui_options asked = options_tui(&options);
-    return tui_main(&asked);
+    const struct tui_options tui_options = options_tui(&options);
+    return tui_main(&tui_options);
 }

@@ -19,20 +19,20 @@
 #pragma clang diagnostic ignored "-Wunused-parameter"
 
 /* Its number, from 1. */
-OF_PAGE("program_start") int page_program_start(void);
-/* The bytes of its answer, which page_program_hear() then fetches. */
-OF_PAGE("program_tell") size_t page_program_tell(int program, const char *line, size_t length);
-OF_PAGE("program_hear") void page_program_hear(char *out, size_t bytes);
-OF_PAGE("program_end") void page_program_end(int program);
+JS_IMPORT("program_start") int page_program_start(void);
+/* The bytes of its answer, which page_program_read() then fetches. */
+JS_IMPORT("program_tell") size_t page_program_write(int program, const char *line, size_t length);
+JS_IMPORT("program_hear") void page_program_read(char *out, size_t bytes);
+JS_IMPORT("program_end") void page_program_end(int program);
 
 /* The example programs, as name, title, text, its length and section; the page has their code.
- * The last is the template for `new`, which GALLERY_HIDDEN counts. */
-const struct builtin gallery[] = {
+ * The last is the template for `new`, which HIDDEN_EXAMPLE_PROGRAMS counts. */
+const struct builtin example_programs[] = {
     { "raft", "The election of Raft (Ongaro and Ousterhout, 2014), without its log", "", 0, "" },
     { "new", "", "", 0, "" },
     { NULL, NULL, NULL, 0, NULL },
 };
-const int gallery_count = 1 + GALLERY_HIDDEN;
+const int example_program_count = 1 + HIDDEN_EXAMPLE_PROGRAMS;
 
 struct launcher programs_launcher;
 
@@ -40,12 +40,13 @@ enum err programs_open(struct err_info *info) {
     return err_describe(info, ERR_WRITE, "a page has no temporary folder");
 }
 
-void programs_first_seed(uint64_t seed) {}
+void programs_set_determinism_seed(uint64_t seed) {}
 
 enum err programs_find(const char *command, struct err_info *info) {
     if (programs_on_path(command))
         return ERR_NONE;
-    return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " PAGE_ADVICE, command);
+    return err_describe(info, ERR_USAGE, "a page cannot run `%.60s`; " NATIVE_BUILD_ADVICE,
+                        command);
 }
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
@@ -54,34 +55,34 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
 }
 
 bool programs_on_path(const char *word) {
-    return text_equal(word, gallery[0].name);
+    return text_equal(word, example_programs[0].name);
 }
 
-bool programs_have_twins(uint64_t seed) {
+bool programs_claim_determinism_check(uint64_t seed) {
     /* The page's only program is known to be deterministic. */
     return false;
 }
 
-bool programs_assume_quiet(void) {
+bool programs_assume_idle_machine(void) {
     return true;
 }
 
-void programs_instead(const char *command) {}
-void programs_from_trace(const char *command) {}
+void programs_set_trusted(const char *command) {}
+void programs_set_untrusted(const char *command) {}
 
 struct pool_run *pool_join(struct process_pool *pool, struct host *host) {
     /* A new process is just as cheap, so there is no pool. */
     return NULL;
 }
 
-bool pool_begin_life(struct pool_run *self, uint8_t node) {
+bool pool_acquire(struct pool_run *self, uint8_t node) {
     return false;
 }
 
-void pool_note_line(struct pool_run *self, uint8_t node) {}
-void pool_note_answer(struct pool_run *self, uint8_t node, const struct answer *answer,
-                      enum answer_end end) {}
-void pool_end_life(struct pool_run *self, uint8_t node) {}
+void pool_record_line(struct pool_run *self, uint8_t node) {}
+void pool_record_response(struct pool_run *self, uint8_t node, const struct response *response,
+                          enum response_status status) {}
+void pool_release(struct pool_run *self, uint8_t node) {}
 void pool_leave(struct pool_run *self) {}
 
 enum err process_start(struct process *self, struct launcher *launcher, const char *command,
@@ -103,7 +104,7 @@ void process_kill(struct process *self) {
     self->output.end = 0;
 }
 
-void process_end(struct process *self, int64_t timeout_ns) {
+void process_shut_down(struct process *self, int64_t timeout_ns) {
     process_kill(self);
 }
 
@@ -113,19 +114,20 @@ void process_close(struct process *self) {
     memset(self, 0, sizeof *self);
 }
 
-void process_freeze(struct process *self, bool frozen) {
-    self->frozen = frozen;
+void process_set_stopped(struct process *self, bool is_stopped) {
+    self->is_stopped = is_stopped;
 }
 
-enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
+enum process_read_result process_read_line(struct process *self, const char **line,
+                                           size_t *length) {
     struct buffer *output = &self->output;
     if (self->pid == 0)
-        return PROCESS_ENDED;
+        return PROCESS_EXITED;
 
     const size_t rest = output->end - output->begin;
     const char *end = rest > 0 ? memchr(output->data + output->begin, '\n', rest) : NULL;
     if (end == NULL)
-        return PROCESS_NOTHING;
+        return PROCESS_NO_DATA;
 
     *line = output->data + output->begin;
     *length = (size_t)(end - *line);
@@ -144,12 +146,12 @@ bool process_write_line(struct process *self, const char *line, size_t length) {
         output->end = 0;
     }
 
-    const size_t bytes = page_program_tell(self->pid, line, length);
+    const size_t bytes = page_program_write(self->pid, line, length);
     self->no_memory |= !buffer_reserve(output, bytes);
     if (self->no_memory)
         return false;
 
-    page_program_hear(output->data + output->end, bytes);
+    page_program_read(output->data + output->end, bytes);
     output->end += bytes;
     return true;
 }
@@ -162,7 +164,7 @@ bool process_flush(struct process *self) {
 
 void process_reap(struct process *self) {}
 
-bool process_is_busy(const struct process *self, int64_t *used_ns) {
+bool process_is_busy(const struct process *self, int64_t *cpu_ns) {
     return false;
 }
 
@@ -174,6 +176,6 @@ void process_remove_folder(const struct process *self) {}
 bool process_trim_log(struct process *self) {
     return false;
 }
-void process_log(const struct process *self, struct text *path) {}
-void process_last_words(const struct process *self, struct text *out) {}
+void process_log_path(const struct process *self, struct text *path) {}
+void process_stderr_tail(const struct process *self, struct text *out) {}
 void process_last_stderr(const struct process *self, struct text *out) {}

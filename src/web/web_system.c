@@ -25,7 +25,7 @@ int64_t sys_real_ns(void) {
     return sys_now_ns() + waited_ns;
 }
 
-int64_t sys_day_us(void) {
+int64_t sys_wall_clock_us(void) {
     return time(NULL) * US_PER_S;
 }
 
@@ -39,14 +39,14 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns) {
     return true;
 }
 
-void clock_still(void) {
+void clock_set_manual(void) {
     /* Only --no-terminal needs a manual clock. */
 }
 
 /* ---- what a page refuses ---- */
 
-const char *sys_why_no_threads(void) {
-    return "the browser version has no threads; " PAGE_ADVICE;
+const char *sys_threads_unavailable_reason(void) {
+    return "the browser version has no threads; " NATIVE_BUILD_ADVICE;
 }
 
 bool sys_has_processes(void) {
@@ -78,9 +78,9 @@ bool sys_read_file(const char *path, char *out, size_t bytes) {
 /* ---- Asyncify ---- */
 
 /* Where Asyncify saves the call stack during page_wait(). */
-__attribute__((export_name("unwound"))) void *sys_unwound(void);
+__attribute__((export_name("unwound"))) void *sys_asyncify_stack(void);
 /* Returns the free space as Asyncify expects it: a pointer to its start, and one to its end. */
-void *sys_unwound(void) {
+void *sys_asyncify_stack(void) {
     static char calls[1 << 14];
     static struct { char *at, *end; } stack = { calls, calls + sizeof calls };
     return &stack;

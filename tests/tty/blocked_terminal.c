@@ -9,14 +9,14 @@
 
 #include "tty/lib_pty.h"
 
-enum { MOMENT_US = 50000, MOMENTS_MAX = PTY_PATIENCE_MS * 1000 / MOMENT_US };
+enum { POLL_US = 50000, POLLS_MAX = PTY_TIMEOUT_MS * 1000 / POLL_US };
 
 static struct pty pty;
 static char path[] = "/tmp/ringleader-tty-XXXXXX";
 
 static bool wait_for_lines(const char *text, int count) {
-    for (int i = 0; i < MOMENTS_MAX && count_lines(path, text) < count; i++)
-        usleep(MOMENT_US);
+    for (int i = 0; i < POLLS_MAX && count_lines(path, text) < count; i++)
+        usleep(POLL_US);
     return count_lines(path, text) >= count;
 }
 
@@ -25,13 +25,13 @@ static void press(const char *key) {
         note("%#x could not be pressed", (unsigned)*key);
 }
 
-static void start_and_stall(const char *how) {
+static void start_and_block(const char *how) {
     const char *const args[] = { "-n", "10", "--trace", path, NULL };
-    pty_start(&pty, &(struct pty_setting){ .rows = 100, .cols = 300 }, args);
+    pty_start(&pty, &(struct pty_options){ .rows = 100, .cols = 300 }, args);
     ok(pty_wait_ready(&pty), "%s: started", how);
     for (int i = 0; i < 20; i++) { /* whole frames fill whatever lies between */
         press("\014");
-        usleep(MOMENT_US);
+        usleep(POLL_US);
     }
     ok(wait_for_lines("\"event\":\"leader_write\"",
                       count_lines(path, "\"event\":\"leader_write\"") + 5),
@@ -40,14 +40,14 @@ static void start_and_stall(const char *how) {
     ok(wait_for_lines("\"text\":\"kill ", 1), "%s: keys are taken", how);
 }
 
-static void ends(const char *how, int wanted) {
-    for (int i = 0; i < MOMENTS_MAX && pty_is_alive(&pty); i++)
-        usleep(MOMENT_US);
+static void ends(const char *how, int expected) {
+    for (int i = 0; i < POLLS_MAX && pty_is_alive(&pty); i++)
+        usleep(POLL_US);
     ok(!pty_is_alive(&pty), "%s ends it, and nobody has read", how);
     const size_t from = pty.length;
     const int status = pty_end(&pty);
-    ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == wanted, "%s: with %d (%#x)", how,
-       wanted, (unsigned)status);
+    ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == expected, "%s: with %d (%#x)",
+       how, expected, (unsigned)status);
     ok(count_lines(path, "\"type\":\"verdict\"") == 1, "%s: the trace has its verdict", how);
     ok(pty_modes_restored(&pty), "%s: the modes are restored", how);
     ok(pty_has(&pty, from, "\033[?1049l"), "%s: whoever reads on finds the screen given back", how);
@@ -57,10 +57,10 @@ static void ends(const char *how, int wanted) {
 
 static void ctrl_s_does_not_stop_the_screen(void) {
     const char *const args[] = { NULL };
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     ok(pty_wait_ready(&pty), "Ctrl-S: started");
     pty_type(&pty, "\023");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     const size_t from = pty.length;
     pty_type(&pty, "?");
     ok(pty_wait_for(&pty, from, "Esc"), "Ctrl-S: the help shows");
@@ -70,10 +70,10 @@ static void ctrl_s_does_not_stop_the_screen(void) {
 
 int main(void) {
     close(mkstemp(path));
-    start_and_stall("q");
+    start_and_block("q");
     press("q");
     ends("q", 0);
-    start_and_stall("TERM");
+    start_and_block("TERM");
     kill(pty.child, SIGTERM);
     ends("TERM", 128 + SIGTERM);
     ctrl_s_does_not_stop_the_screen();

@@ -8,15 +8,15 @@
 static struct pty pty;
 static const char *const five[] = { NULL };
 
-static void closed(bool ignore_hup, const char *keys, const char *what) {
-    pty_start(&pty, &(struct pty_setting){ .ignore_hup = ignore_hup }, five);
-    ok(pty_wait_ready(&pty), "%s: started", what);
+static void closed(bool ignore_hup, const char *keys, const char *label) {
+    pty_start(&pty, &(struct pty_options){ .ignore_hup = ignore_hup }, five);
+    ok(pty_wait_ready(&pty), "%s: started", label);
     pty_type(&pty, keys);
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     pty_close_master(&pty);
     const int status = pty_end(&pty);
     ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 128 + SIGHUP,
-       "%s: ends with 128 + HUP (%#x)", what, (unsigned)status);
+       "%s: ends with 128 + HUP (%#x)", label, (unsigned)status);
     pty_close(&pty);
 }
 

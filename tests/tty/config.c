@@ -13,7 +13,7 @@ static struct pty pty;
 static char home[] = "/tmp/ringleader-XXXXXX", extra[80], config[80];
 
 static void starts(const char *const *args) {
-    pty_start(&pty, &(struct pty_setting){ .extra = extra, .cols = 120 }, args);
+    pty_start(&pty, &(struct pty_options){ .extra = extra, .cols = 120 }, args);
     ok(pty_wait_ready(&pty), "it starts");
 }
 
@@ -37,7 +37,7 @@ static void write_config(const char *text) {
 int main(void) {
     static const char *const plain[] = { "--engine", "sim", NULL };
     static const char *const given[] = { "--engine", "sim", "--speed", "0.2", NULL };
-    static const char *const played[] = { "--engine", "sim", "--keys", "/dev/null", NULL };
+    static const char *const executed[] = { "--engine", "sim", "--keys", "/dev/null", NULL };
     if (mkdtemp(home) == NULL)
         return 1;
     snprintf(extra, sizeof extra, "XDG_CONFIG_HOME=%s", home);
@@ -54,7 +54,7 @@ int main(void) {
     shows("0.2×", "the command line comes first");
     ends();
 
-    starts(played);
+    starts(executed);
     shows("1×", "what a script begins is the same for everybody");
     ends();
 

@@ -9,15 +9,15 @@
 static struct pty pty;
 static const char *const plain[] = { "--engine", "sim", NULL };
 
-static void quit(const char *what) {
+static void quit(const char *label) {
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
-    ok(status == 0, "%s: q ends it with 0 (%#x)", what, (unsigned)status);
+    ok(status == 0, "%s: q ends it with 0 (%#x)", label, (unsigned)status);
 }
 
 /* A VT52 is older than ECMA-48: it has ESC Y ROW COLUMN, and no sequence that begins with ESC [. */
 static void a_vt52_gets_its_own_sequences(void) {
-    pty_start(&pty, &(struct pty_setting){ .term = "vt52", .locale = "C" }, plain);
+    pty_start(&pty, &(struct pty_options){ .term = "vt52", .locale = "C" }, plain);
     ok(pty_wait_for(&pty, 0, "ringleader") && pty_shows(&pty, "leads"), "vt52: shows who leads");
 
     const size_t shown = pty.length;
@@ -29,7 +29,7 @@ static void a_vt52_gets_its_own_sequences(void) {
 }
 
 static void delays_are_not_written_as_text(void) {
-    pty_start(&pty, &(struct pty_setting){ .term = "vt100" }, plain);
+    pty_start(&pty, &(struct pty_options){ .term = "vt100" }, plain);
     ok(pty_wait_ready(&pty), "vt100: started");
 
     quit("vt100");
@@ -38,11 +38,11 @@ static void delays_are_not_written_as_text(void) {
 }
 
 /* The terminal may have given the text another width than curses has. */
-static void the_cursor_is_placed_anew_after_foreign_text(void) {
+static void the_cursor_is_placed_again_after_foreign_text(void) {
     const char *const args[] = {
         "--engine", "sim", "--", "python3", "tests/data/speaks-many-languages.py", NULL
     };
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     ok(pty_wait_ready(&pty) && pty_shows(&pty, "我是领导者"), "foreign text: wide characters");
     ok(pty_shows(&pty, "मैं"), "foreign text: combining marks follow their letter");
 
@@ -54,8 +54,8 @@ static void the_cursor_is_placed_anew_after_foreign_text(void) {
     pty_close(&pty);
 }
 
-static void the_palette_is_left_alone(void) {
-    pty_start(&pty, &(struct pty_setting){ 0 }, plain);
+static void the_palette_is_not_changed(void) {
+    pty_start(&pty, &(struct pty_options){ 0 }, plain);
     ok(pty_wait_ready(&pty), "palette: started");
 
     quit("palette");
@@ -64,11 +64,11 @@ static void the_palette_is_left_alone(void) {
 }
 
 /* Curses writes frames to a file, and would not tell that one was cut. */
-static void a_small_limit_on_file_sizes_is_refused(void) {
+static void a_small_file_size_limit_is_rejected(void) {
     struct rlimit saved;
     getrlimit(RLIMIT_FSIZE, &saved);
     setrlimit(RLIMIT_FSIZE, &(struct rlimit){ 1024, saved.rlim_max });
-    pty_start(&pty, &(struct pty_setting){ 0 }, plain);
+    pty_start(&pty, &(struct pty_options){ 0 }, plain);
     setrlimit(RLIMIT_FSIZE, &saved);
 
     const int status = pty_end(&pty);
@@ -81,8 +81,8 @@ static void a_small_limit_on_file_sizes_is_refused(void) {
 int main(void) {
     a_vt52_gets_its_own_sequences();
     delays_are_not_written_as_text();
-    the_cursor_is_placed_anew_after_foreign_text();
-    the_palette_is_left_alone();
-    a_small_limit_on_file_sizes_is_refused();
+    the_cursor_is_placed_again_after_foreign_text();
+    the_palette_is_not_changed();
+    a_small_file_size_limit_is_rejected();
     return tap_end();
 }

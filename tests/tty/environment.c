@@ -10,16 +10,17 @@
 static struct pty pty;
 static const char *const plain[] = { NULL };
 
-static void refused(const struct pty_setting *setting, const char *what, const char *advice) {
+static void assert_rejected(const struct pty_options *setting, const char *label,
+                            const char *advice) {
     static const char *const scripted[] = { "leader-dies", NULL };
     pty_start(&pty, setting, scripted);
     const int status = pty_end(&pty);
-    ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 4, "%s: exit 4 (%#x)", what,
+    ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 4, "%s: exit 4 (%#x)", label,
        (unsigned)status);
-    ok(setting->stdout_null || pty_has(&pty, 0, advice), "%s: says `%s`", what, advice);
-    ok(!pty_has(&pty, 0, "PASS") && !pty_has(&pty, 0, "OPEN"), "%s: prints no verdict", what);
+    ok(setting->stdout_null || pty_has(&pty, 0, advice), "%s: says `%s`", label, advice);
+    ok(!pty_has(&pty, 0, "PASS") && !pty_has(&pty, 0, "OPEN"), "%s: prints no verdict", label);
     ok(pty_modes_restored(&pty) && !pty_has(&pty, 0, "\033[?1049h"),
-       "%s: the terminal was not touched", what);
+       "%s: the terminal was not touched", label);
     pty_close(&pty);
 }
 
@@ -52,85 +53,90 @@ static int count_colours(void) {
     return count;
 }
 
-struct look {
+struct appearance {
     int colours, beyond_ascii;
 };
 
 /* Runs it for a moment, an election and a kill included. */
-static struct look works(const struct pty_setting *setting, const char *const *args,
-                         const char *what) {
+static struct appearance assert_works(const struct pty_options *setting, const char *const *args,
+                                      const char *label) {
     pty_start(&pty, setting, args);
-    ok(pty_wait_for(&pty, 0, "leads"), "%s: shows who leads", what);
+    ok(pty_wait_for(&pty, 0, "leads"), "%s: shows who leads", label);
     pty_type(&pty, "Kp\033");
-    pty_take(&pty, 300);
-    ok(pty_is_alive(&pty), "%s: works", what);
+    pty_read_for(&pty, 300);
+    ok(pty_is_alive(&pty), "%s: works", label);
     const size_t shown = pty.length;
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
     ok(pty_has(&pty, shown, "\033[?1049l") || pty_has(&pty, shown, "\033[?47l") ||
            pty_has(&pty, shown, "\033[H\033[J"),
-       "%s: the shell gets its own screen back, or an empty one", what);
-    ok(status == 0, "%s: q ends it with 0 (%#x)", what, (unsigned)status);
-    ok(pty_modes_restored(&pty), "%s: the modes are restored", what);
-    const struct look look = { count_colours(), count_bytes(0, is_beyond_ascii) };
+       "%s: the shell gets its own screen back, or an empty one", label);
+    ok(status == 0, "%s: q ends it with 0 (%#x)", label, (unsigned)status);
+    ok(pty_modes_restored(&pty), "%s: the modes are restored", label);
+    const struct appearance appearance = { count_colours(), count_bytes(0, is_beyond_ascii) };
     pty_close(&pty);
-    return look;
+    return appearance;
 }
 
-static void terms(void) {
-    /* looks() has xterm-256color. */
+static void terminal_types(void) {
+    /* appearances() has xterm-256color. */
     static const char *const known[] = { "vt100", "linux", "xterm", "screen", "tmux-256color" };
     for (size_t i = 0; i < sizeof known / sizeof known[0]; i++) {
-        char what[60];
-        snprintf(what, sizeof what, "TERM=%s", known[i]);
+        char label[60];
+        snprintf(label, sizeof label, "TERM=%s", known[i]);
         /* for the Linux console curses loads the mouse library gpm, which leaks */
-        const struct pty_setting setting = { .term = known[i],
+        const struct pty_options setting = { .term = known[i],
                                              .extra = strcmp(known[i], "linux") == 0
                                                           ? "ASAN_OPTIONS=detect_leaks=0"
                                                           : NULL };
-        const struct look look = works(&setting, plain, what);
-        ok((look.colours > 0) == (i > 0), "%s: %s", what, i > 0 ? "colours" : "no colours");
+        const struct appearance appearance = assert_works(&setting, plain, label);
+        ok((appearance.colours > 0) == (i > 0), "%s: %s", label, i > 0 ? "colours" : "no colours");
     }
-    refused(&(struct pty_setting){ .term = "-" }, "TERM unset", "TERM is not set");
-    refused(&(struct pty_setting){ .term = "" }, "TERM empty", "TERM is not set");
-    refused(&(struct pty_setting){ .term = "dumb" }, "TERM=dumb", "ringleader run");
-    refused(&(struct pty_setting){ .term = "no-such-terminal" }, "TERM unknown",
-            "TERM=xterm-256color");
-    refused(&(struct pty_setting){ .term = "../../etc/passwd" }, "TERM strange", "not known");
+    assert_rejected(&(struct pty_options){ .term = "-" }, "TERM unset", "TERM is not set");
+    assert_rejected(&(struct pty_options){ .term = "" }, "TERM empty", "TERM is not set");
+    assert_rejected(&(struct pty_options){ .term = "dumb" }, "TERM=dumb", "ringleader run");
+    assert_rejected(&(struct pty_options){ .term = "no-such-terminal" }, "TERM unknown",
+                    "TERM=xterm-256color");
+    assert_rejected(&(struct pty_options){ .term = "../../etc/passwd" }, "TERM strange",
+                    "not known");
 }
 
-static void looks(void) {
+static void appearances(void) {
     static const char *const ascii[] = { "--ascii", NULL };
     static const char *const mono[] = { "--no-color", NULL };
     static const char *const light[] = { "--theme", "light", NULL };
-    struct look look = works(&(struct pty_setting){ 0 }, plain, "plain");
-    ok(look.colours > 0 && look.beyond_ascii > 0, "plain: colours and line drawing");
-    look = works(&(struct pty_setting){ .extra = "NO_COLOR=1" }, plain, "NO_COLOR=1");
-    ok(look.colours == 0, "NO_COLOR=1: no colour (%d)", look.colours);
-    look = works(&(struct pty_setting){ .extra = "NO_COLOR=" }, plain, "NO_COLOR empty");
-    ok(look.colours > 0, "NO_COLOR empty: as if it were not set");
-    look = works(&(struct pty_setting){ 0 }, mono, "--no-color");
-    ok(look.colours == 0, "--no-color: no colour (%d)", look.colours);
-    look = works(&(struct pty_setting){ 0 }, ascii, "--ascii");
-    ok(look.beyond_ascii == 0, "--ascii: nothing beyond (%d bytes)", look.beyond_ascii);
-    look = works(&(struct pty_setting){ .locale = "C" }, plain, "LC_ALL=C");
-    ok(look.beyond_ascii == 0, "LC_ALL=C: nothing beyond ASCII (%d bytes)", look.beyond_ascii);
-    look = works(&(struct pty_setting){ .locale = "xx_YY.nonsense" }, plain, "LC_ALL=nonsense");
-    ok(look.beyond_ascii == 0, "LC_ALL=nonsense: ASCII");
-    look = works(&(struct pty_setting){ 0 }, light, "--theme light");
-    ok(look.colours > 0, "--theme light: colours");
-    works(&(struct pty_setting){ .extra = "LINES=999999999" }, plain, "LINES beyond all sense");
-    works(&(struct pty_setting){ .extra = "COLUMNS=999999999" }, plain, "COLUMNS, too");
+    struct appearance appearance = assert_works(&(struct pty_options){ 0 }, plain, "plain");
+    ok(appearance.colours > 0 && appearance.beyond_ascii > 0, "plain: colours and line drawing");
+    appearance = assert_works(&(struct pty_options){ .extra = "NO_COLOR=1" }, plain, "NO_COLOR=1");
+    ok(appearance.colours == 0, "NO_COLOR=1: no colour (%d)", appearance.colours);
+    appearance =
+        assert_works(&(struct pty_options){ .extra = "NO_COLOR=" }, plain, "NO_COLOR empty");
+    ok(appearance.colours > 0, "NO_COLOR empty: as if it were not set");
+    appearance = assert_works(&(struct pty_options){ 0 }, mono, "--no-color");
+    ok(appearance.colours == 0, "--no-color: no colour (%d)", appearance.colours);
+    appearance = assert_works(&(struct pty_options){ 0 }, ascii, "--ascii");
+    ok(appearance.beyond_ascii == 0, "--ascii: nothing beyond (%d bytes)", appearance.beyond_ascii);
+    appearance = assert_works(&(struct pty_options){ .locale = "C" }, plain, "LC_ALL=C");
+    ok(appearance.beyond_ascii == 0, "LC_ALL=C: nothing beyond ASCII (%d bytes)",
+       appearance.beyond_ascii);
+    appearance =
+        assert_works(&(struct pty_options){ .locale = "xx_YY.nonsense" }, plain, "LC_ALL=nonsense");
+    ok(appearance.beyond_ascii == 0, "LC_ALL=nonsense: ASCII");
+    appearance = assert_works(&(struct pty_options){ 0 }, light, "--theme light");
+    ok(appearance.colours > 0, "--theme light: colours");
+    assert_works(&(struct pty_options){ .extra = "LINES=999999999" }, plain,
+                 "LINES beyond all sense");
+    assert_works(&(struct pty_options){ .extra = "COLUMNS=999999999" }, plain, "COLUMNS, too");
 }
 
 static void no_terminals(void) {
-    refused(&(struct pty_setting){ .stdin_null = true }, "stdin is /dev/null", "stdin");
-    refused(&(struct pty_setting){ .stdout_null = true }, "stdout is /dev/null", "stdout");
+    assert_rejected(&(struct pty_options){ .stdin_null = true }, "stdin is /dev/null", "stdin");
+    assert_rejected(&(struct pty_options){ .stdout_null = true }, "stdout is /dev/null", "stdout");
 }
 
 int main(void) {
-    terms();
-    looks();
+    terminal_types();
+    appearances();
     no_terminals();
     return tap_end();
 }

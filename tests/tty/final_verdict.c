@@ -15,8 +15,8 @@ static bool has_at(const char *const *args) {
 }
 
 /* Opens the dashboard with these arguments, waits until it shows `ready`, and quits. */
-static void visit(const char *const *args, const char *ready, int exit_code) {
-    pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 }, args);
+static void open_and_quit(const char *const *args, const char *ready, int exit_code) {
+    pty_start(&pty, &(struct pty_options){ .rows = 40, .cols = 120 }, args);
     /* Any key, also that of pty_shows(), would stop it on the way to the moment of --at. */
     if (has_at(args))
         ok(pty_wait_for(&pty, 0, "STOPPED"), "it gets to that moment");
@@ -26,8 +26,8 @@ static void visit(const char *const *args, const char *ready, int exit_code) {
 }
 
 /* Opens the dashboard without a scenario, causes a split brain with these keys, and quits. */
-static void play_freely(const char *keys, int exit_code) {
-    pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 },
+static void run_without_scenario(const char *keys, int exit_code) {
+    pty_start(&pty, &(struct pty_options){ .rows = 40, .cols = 120 },
               (const char *const[]){ "--engine", "sim", "--seed", "1", "--quorum", "none", NULL });
     ok(pty_shows(&pty, "A leads"), "A leads");
     pty_type(&pty, keys);
@@ -37,37 +37,38 @@ static void play_freely(const char *keys, int exit_code) {
 }
 
 int main(void) {
-    visit((const char *const[]){ "--engine", "sim", "--seed", "1", "--scenario", "1s kill A",
-                                 "--at", "3s", NULL },
-          "B leads", 0);
+    open_and_quit((const char *const[]){ "--engine", "sim", "--seed", "1", "--scenario",
+                                         "1s kill A", "--at", "3s", NULL },
+                  "B leads", 0);
     ok(pty_has(&pty, 0, "PASS  after 3.0 s: no violation\r\n      failover "),
        "the verdict is printed, and below it the numbers");
     pty_close(&pty);
 
-    visit((const char *const[]){ "--engine", "sim", "--seed", "1", "--quorum", "none", "--beside",
-                                 "quorum majority", "--scenario", "1s isolate A", "--at", "6s",
-                                 NULL },
-          "SPLIT BRAIN", 1);
+    open_and_quit((const char *const[]){ "--engine", "sim", "--seed", "1", "--quorum", "none",
+                                         "--beside", "quorum majority", "--scenario",
+                                         "1s isolate A", "--at", "6s", NULL },
+                  "SPLIT BRAIN", 1);
     ok(pty_has(&pty, 0, "FAIL  quorum none, after 6.0 s: split brain of A and B\r\n") &&
            pty_has(&pty, 0, "PASS  quorum majority, after "),
        "each of two clusters has its own verdict");
     pty_close(&pty);
 
-    visit((const char *const[]){ "--engine", "sim", "leader-dies", NULL }, "to be killed", 0);
+    open_and_quit((const char *const[]){ "--engine", "sim", "leader-dies", NULL }, "to be killed",
+                  0);
     ok(pty_has(&pty, 0, "OPEN  after ") &&
            pty_has(&pty, 0, ": the run ended early; 0 of 5 expectations met, 5 not reached"),
        "a scenario that is left before its end has not passed");
     pty_close(&pty);
 
-    visit((const char *const[]){ "--engine", "sim", "first-election", NULL }, "Enter", 0);
+    open_and_quit((const char *const[]){ "--engine", "sim", "first-election", NULL }, "Enter", 0);
     ok(!pty_has(&pty, 0, "OPEN  "), "a lesson has no verdict");
     pty_close(&pty);
 
-    play_freely(":isolate A\r", 0);
+    run_without_scenario(":isolate A\r", 0);
     ok(!pty_has(&pty, 0, "FAIL  "), "free play has no verdict");
     pty_close(&pty);
 
-    play_freely(":expect leader\r:isolate A\r", 1);
+    run_without_scenario(":expect leader\r:isolate A\r", 1);
     ok(pty_has(&pty, 0, "FAIL  "), "unless the user has stated an expectation");
     pty_close(&pty);
     return tap_end();

@@ -12,8 +12,8 @@ static struct pty pty;
 
 /* Waits until the output behind `from` addresses row 30, in any of the ways that curses has. */
 static bool reaches_row_30(size_t from) {
-    for (int waited_ms = 0; waited_ms < PTY_PATIENCE_MS; waited_ms += 100) {
-        pty_take(&pty, 100);
+    for (int waited_ms = 0; waited_ms < PTY_TIMEOUT_MS; waited_ms += 100) {
+        pty_read_for(&pty, 100);
         if (pty_has(&pty, from, "\033[30;") || pty_has(&pty, from, "\033[30d") ||
             pty_has(&pty, from, ";30r"))
             return true;
@@ -21,50 +21,50 @@ static bool reaches_row_30(size_t from) {
     return false;
 }
 
-static void stop_and_continue(const char *what, const char *keys) {
+static void stop_and_continue(const char *label, const char *keys) {
     const size_t from = pty.length;
     pty_type(&pty, keys);
-    ok(pty_wait_stopped(&pty), "%s: stopped", what);
-    pty_take(&pty, 50);
-    ok(pty_modes_restored(&pty), "%s: the modes are the shell's", what);
+    ok(pty_wait_stopped(&pty), "%s: stopped", label);
+    pty_read_for(&pty, 50);
+    ok(pty_modes_restored(&pty), "%s: the modes are the shell's", label);
     ok(pty_has(&pty, from, "\033[?1049l") && pty_has(&pty, from, "\033[?2004l") &&
            pty_has(&pty, from, "1000l") && pty_has(&pty, from, "\033[?25h"),
-       "%s: screen, paste mode, mouse and cursor are given back", what);
+       "%s: screen, paste mode, mouse and cursor are given back", label);
     pty_resize(&pty, 30, 100);
     const size_t stopped = pty.length;
-    pty_take(&pty, 100);
-    ok(pty.length == stopped, "%s: nothing is written while it is stopped", what);
+    pty_read_for(&pty, 100);
+    ok(pty.length == stopped, "%s: nothing is written while it is stopped", label);
     pty_continue(&pty);
     ok(pty_wait_for(&pty, stopped, "\033[?1049h") && pty_wait_for(&pty, stopped, "\033[?2004h") &&
            pty_wait_for(&pty, stopped, "1000h"),
-       "%s: fg takes screen, paste mode and mouse again", what);
-    ok(pty_wait_for(&pty, stopped, "ringleader"), "%s: and draws all of it", what);
-    ok(reaches_row_30(stopped), "%s: at the size it has now", what);
-    ok(pty_modes_raw(&pty), "%s: keys are read one by one", what);
+       "%s: fg takes screen, paste mode and mouse again", label);
+    ok(pty_wait_for(&pty, stopped, "ringleader"), "%s: and draws all of it", label);
+    ok(reaches_row_30(stopped), "%s: at the size it has now", label);
+    ok(pty_modes_raw(&pty), "%s: keys are read one by one", label);
 }
 
 int main(void) {
     char path[] = "/tmp/ringleader-tty-XXXXXX";
     const int fd = mkstemp(path);
     const char *const args[] = { "--trace", path, NULL };
-    pty_start(&pty, &(struct pty_setting){ .job = true }, args);
+    pty_start(&pty, &(struct pty_options){ .job = true }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "started under job control");
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     stop_and_continue("Ctrl-Z", "\032");
     /* stopped for longer than any vote timeout: real time that did not exist */
     pty_type(&pty, "\032");
     ok(pty_wait_stopped(&pty), "stopped for a long time");
-    pty_take(&pty, 4000);
+    pty_read_for(&pty, 4000);
     const size_t from = pty.length;
     pty_continue(&pty);
     ok(pty_wait_for(&pty, from, "\033[?1049h"), "and continued");
-    pty_take(&pty, 1500);
+    pty_read_for(&pty, 1500);
     ok(pty_is_alive(&pty), "it goes on");
     pty_type(&pty, ":");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     stop_and_continue("Ctrl-Z in the prompt", "\032");
     pty_type(&pty, "\033");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
     ok(status == 0, "q ends it with 0 (%#x)", (unsigned)status);
@@ -72,11 +72,11 @@ int main(void) {
     ok(elections == 1, "all the stops started no election (%d)", elections);
     pty_close(&pty);
 
-    pty_start(&pty, &(struct pty_setting){ .job = true }, args);
+    pty_start(&pty, &(struct pty_options){ .job = true }, args);
     ok(pty_wait_ready(&pty), "started again");
     pty_type(&pty, "\032");
     ok(pty_wait_stopped(&pty), "stopped");
-    pty_take(&pty, 50);
+    pty_read_for(&pty, 50);
     const size_t stopped = pty.length;
     pty_continue(&pty);
     ok(pty_wait_for(&pty, stopped, "\033[?1049h"), "continued");

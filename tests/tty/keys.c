@@ -11,7 +11,7 @@ static struct pty pty;
  * whole frame is asked for. */
 static void shows(const char *keys, const char *text, const char *claim) {
     pty_type(&pty, keys);
-    pty_take(&pty, 150);
+    pty_read_for(&pty, 150);
     const size_t from = pty.length;
     pty_type(&pty, "\014");
     ok(pty_wait_for(&pty, from, text), "%s", claim);
@@ -19,7 +19,7 @@ static void shows(const char *keys, const char *text, const char *claim) {
 
 static void escape_leaves_and_arrows_are_arrows(void) {
     const char *const args[] = { "-n", "3", NULL };
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     ok(pty_wait_ready(&pty) && pty_shows(&pty, "leads"), "started, and the story has begun");
     shows(":nonsense\r", "nonsense", "a prompt opens and keeps a bad statement");
     pty_type(&pty, "\033");
@@ -32,17 +32,17 @@ static void escape_leaves_and_arrows_are_arrows(void) {
           "the wheel scrolls it down");
     shows("\033[<64;10;10M\033[<64;10;10M\033[<64;10;10M", "The four numbers", "and up");
     pty_type(&pty, "\033");
-    pty_take(&pty, 200);
+    pty_read_for(&pty, 200);
     /* a press of the mouse, SGR coding, far outside: harmless */
     pty_type(&pty, "\033[<0;5000;5000M\033[<0;5000;5000m\033[<0;1;1M\033[<0;1;1m");
-    pty_take(&pty, 200);
+    pty_read_for(&pty, 200);
     ok(pty_is_alive(&pty), "a click outside the screen is harmless");
     static const char noise[] = "\0\x80\xff\xfe\033[999z\033]0;x\a\033P\033\\";
     pty_send(&pty, noise, sizeof noise - 1);
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     ok(pty_is_alive(&pty), "bytes that are no keys are harmless");
     pty_type(&pty, "\033");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     pty_type(&pty, "\033[21~");
     const int status = pty_end(&pty);
     ok(status == 0, "F10 ends it with 0 (%#x)", (unsigned)status);
@@ -52,14 +52,14 @@ static void escape_leaves_and_arrows_are_arrows(void) {
 /* Bytes that come more than ESCDELAY apart are separate keys, and a crowded machine may hold this
  * test up for longer than the usual 25 ms.  So the program is told to wait for a minute.  The gaps
  * are longer than 25 ms, so that the test also fails if ESCDELAY is ignored. */
-static void a_slow_down_is_still_a_down(const char *sequence) {
+static void a_slow_escape_sequence_is_one_key(const char *sequence) {
     const char *const args[] = { "-n", "3", NULL };
-    pty_start(&pty, &(struct pty_setting){ .extra = "ESCDELAY=60000" }, args);
+    pty_start(&pty, &(struct pty_options){ .extra = "ESCDELAY=60000" }, args);
     const bool is_ready = pty_wait_ready(&pty) && pty_shows(&pty, "leads");
 
     for (const char *at = sequence; *at != '\0'; at++) {
         pty_send(&pty, at, 1);
-        pty_take(&pty, 100);
+        pty_read_for(&pty, 100);
     }
     pty_type(&pty, "f");
     ok(is_ready && pty_shows(&pty, "more faults for B"),
@@ -72,32 +72,32 @@ static void a_slow_down_is_still_a_down(const char *sequence) {
 
 static bool falls_silent(void) {
     enum { SILENCE_MS = 2000 };
-    for (int waited_ms = 0; waited_ms < PTY_PATIENCE_MS; waited_ms += SILENCE_MS) {
+    for (int waited_ms = 0; waited_ms < PTY_TIMEOUT_MS; waited_ms += SILENCE_MS) {
         const size_t from = pty.length;
-        pty_take(&pty, SILENCE_MS);
+        pty_read_for(&pty, SILENCE_MS);
         if (pty.length == from)
             return true;
     }
     return false;
 }
 
-static void a_still_screen_writes_nothing(void) {
+static void an_unchanged_screen_writes_nothing(void) {
     const char *const args[] = { NULL };
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     ok(pty_wait_for(&pty, 0, "leads"), "a leader is elected");
     pty_type(&pty, " ");
     ok(pty_shows(&pty, "STOPPED") && falls_silent(), "paused: not a byte in two seconds");
     shows(":", "kill", "and a key is answered all the same");
     pty_type(&pty, "\033");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     pty_type(&pty, "q");
     ok(pty_end(&pty) == 0, "q ends it with 0");
     pty_close(&pty);
 }
 
-static void readonly_says_no(void) {
+static void readonly_rejects_commands(void) {
     const char *const args[] = { "--readonly", NULL };
-    pty_start(&pty, &(struct pty_setting){ .rows = 40, .cols = 120 }, args);
+    pty_start(&pty, &(struct pty_options){ .rows = 40, .cols = 120 }, args);
     ok(pty_wait_for(&pty, 0, "leads"), "readonly: a leader is elected");
     shows("k", "--readonly", "readonly: k says why it does nothing");
     pty_type(&pty, "q");
@@ -107,9 +107,9 @@ static void readonly_says_no(void) {
 
 int main(void) {
     escape_leaves_and_arrows_are_arrows();
-    a_slow_down_is_still_a_down("\033[B");
-    a_slow_down_is_still_a_down("\033OB");
-    a_still_screen_writes_nothing();
-    readonly_says_no();
+    a_slow_escape_sequence_is_one_key("\033[B");
+    a_slow_escape_sequence_is_one_key("\033OB");
+    an_unchanged_screen_writes_nothing();
+    readonly_rejects_commands();
     return tap_end();
 }

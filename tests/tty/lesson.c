@@ -4,8 +4,8 @@
 
 static struct pty pty;
 
-static void when(const char *asked, const char *keys) {
-    ok(pty_shows(&pty, asked), "it says: %s", asked);
+static void when(const char *instruction, const char *keys) {
+    ok(pty_shows(&pty, instruction), "it says: %s", instruction);
     pty_type(&pty, keys);
 }
 
@@ -16,7 +16,7 @@ static void after(const char *page, const char *keys) {
 }
 
 int main(void) {
-    pty_start(&pty, &(struct pty_setting){ 0 }, (const char *const[]){ "first-election", NULL });
+    pty_start(&pty, &(struct pty_options){ 0 }, (const char *const[]){ "first-election", NULL });
     when("Each box is a node", "k"); /* too early, so Enter undoes it */
     when("undoes your experiment", "\r");
     after("Each box is a node", "\r");

@@ -47,14 +47,14 @@ int tap_end(void) {
     return failures == 0 ? 0 : 1;
 }
 
-static void give_up(const char *what) {
-    printf("Bail out! %s: %s\n", what, strerror(errno));
+static void bail_out(const char *operation) {
+    printf("Bail out! %s: %s\n", operation, strerror(errno));
     exit(1);
 }
 
 /* ---- starting ----------------------------------------------------------------------- */
 
-static void put_environment(const struct pty_setting *setting) {
+static void put_environment(const struct pty_options *setting) {
     if (setting->term != NULL && strcmp(setting->term, "-") == 0)
         unsetenv("TERM");
     else
@@ -68,7 +68,7 @@ static void put_environment(const struct pty_setting *setting) {
         putenv(strdup(setting->extra));
 }
 
-static void become_program(const struct pty_setting *setting, const char *const *args) {
+static void exec_program(const struct pty_options *setting, const char *const *args) {
     const char *path = getenv("RINGLEADER");
     char *argv[ARGS_MAX + 2] = { strdup(path != NULL ? path : "build/gcc/ringleader") };
     for (int i = 0; args[i] != NULL && i < ARGS_MAX; i++)
@@ -88,8 +88,8 @@ static void become_program(const struct pty_setting *setting, const char *const 
 }
 
 /* A shell no larger than job control needs: 's' and 'e' + status go out, 'c' comes in. */
-static void become_shell(const struct pty_setting *setting, const char *const *args, int out,
-                         int in) {
+static void exec_shell(const struct pty_options *setting, const char *const *args, int out,
+                       int in) {
     signal(SIGTTOU, SIG_IGN);
     const pid_t job = fork();
     if (job == 0) {
@@ -98,7 +98,7 @@ static void become_shell(const struct pty_setting *setting, const char *const *a
         signal(SIGTTOU, SIG_DFL);
         close(out);
         close(in);
-        become_program(setting, args);
+        exec_program(setting, args);
     }
     setpgid(job, job);
     tcsetpgrp(STDIN_FILENO, job);
@@ -120,24 +120,24 @@ static void become_shell(const struct pty_setting *setting, const char *const *a
     }
 }
 
-void pty_start(struct pty *self, const struct pty_setting *setting, const char *const *args) {
+void pty_start(struct pty *self, const struct pty_options *setting, const char *const *args) {
     const struct winsize size = { .ws_row = (unsigned short)(setting->rows ? setting->rows : 24),
                                   .ws_col = (unsigned short)(setting->cols ? setting->cols : 80) };
     int reports[2] = { -1, -1 }, orders[2] = { -1, -1 };
     self->length = 0;
     self->output[0] = '\0';
     if (openpty(&self->master, &self->slave, NULL, NULL, &size) != 0)
-        give_up("openpty");
+        bail_out("openpty");
     fcntl(self->master, F_SETFD, FD_CLOEXEC);
     fcntl(self->master, F_SETFL, O_NONBLOCK);
     if (tcgetattr(self->slave, &self->before) != 0)
-        give_up("tcgetattr");
+        bail_out("tcgetattr");
     if (setting->job && (pipe(reports) != 0 || pipe(orders) != 0))
-        give_up("pipe");
+        bail_out("pipe");
     fflush(stdout);
     self->child = fork();
     if (self->child < 0)
-        give_up("fork");
+        bail_out("fork");
     if (self->child == 0) {
         setsid();
         ioctl(self->slave, TIOCSCTTY, 0);
@@ -148,9 +148,9 @@ void pty_start(struct pty *self, const struct pty_setting *setting, const char *
         if (setting->job) {
             close(reports[0]);
             close(orders[1]);
-            become_shell(setting, args, reports[1], orders[0]);
+            exec_shell(setting, args, reports[1], orders[0]);
         }
-        become_program(setting, args);
+        exec_program(setting, args);
     }
     if (setting->job) {
         close(reports[1]);
@@ -169,16 +169,16 @@ static int64_t now_ms(void) {
 }
 
 /* Reads once, waiting up to ms.  False: nothing more will come. */
-static bool take_some(struct pty *self, int ms) {
+static bool read_some(struct pty *self, int ms) {
     if (self->master < 0)
         return false;
     struct pollfd wait = { .fd = self->master, .events = POLLIN };
     if (poll(&wait, 1, ms) <= 0)
         return true;
     if (self->length > PTY_OUTPUT_BYTES / 4 * 3) {
-        const size_t kept = PTY_OUTPUT_BYTES / 2;
-        memmove(self->output, self->output + self->length - kept, kept);
-        self->length = kept;
+        const size_t retained = PTY_OUTPUT_BYTES / 2;
+        memmove(self->output, self->output + self->length - retained, retained);
+        self->length = retained;
     }
     char bytes[8192];
     const ssize_t count = read(self->master, bytes, sizeof bytes);
@@ -192,16 +192,16 @@ static bool take_some(struct pty *self, int ms) {
     return true;
 }
 
-void pty_take(struct pty *self, int ms) {
+void pty_read_for(struct pty *self, int ms) {
     const int64_t end = now_ms() + ms;
     for (int64_t left = ms; left > 0; left = end - now_ms()) {
-        if (!take_some(self, (int)left))
+        if (!read_some(self, (int)left))
             return;
     }
 
     /* On a busy machine the time can be over before we have had a turn. */
     struct pollfd waiting = { .fd = self->master, .events = POLLIN };
-    while (poll(&waiting, 1, 0) > 0 && take_some(self, 0))
+    while (poll(&waiting, 1, 0) > 0 && read_some(self, 0))
         continue;
 }
 
@@ -210,12 +210,12 @@ bool pty_has(const struct pty *self, size_t from, const char *text) {
 }
 
 bool pty_wait_for(struct pty *self, size_t from, const char *text) {
-    const int64_t end = now_ms() + PTY_PATIENCE_MS;
+    const int64_t end = now_ms() + PTY_TIMEOUT_MS;
     while (!pty_has(self, from, text)) {
-        if (now_ms() > end || !take_some(self, 50))
+        if (now_ms() > end || !read_some(self, 50))
             return pty_has(self, from, text);
         if (!pty_is_alive(self)) {
-            pty_take(self, 50);
+            pty_read_for(self, 50);
             return pty_has(self, from, text);
         }
     }
@@ -226,15 +226,15 @@ bool pty_wait_ready(struct pty *self) {
     if (!pty_wait_for(self, 0, "\033[?2004h"))
         return false;
     const size_t length = self->length;
-    const int64_t end = now_ms() + PTY_PATIENCE_MS;
-    while (self->length < length + 1 && now_ms() < end && take_some(self, 50))
+    const int64_t end = now_ms() + PTY_TIMEOUT_MS;
+    while (self->length < length + 1 && now_ms() < end && read_some(self, 50))
         continue;
-    pty_take(self, 100);
+    pty_read_for(self, 100);
     return pty_is_alive(self);
 }
 
 void pty_send(struct pty *self, const char *bytes, size_t length) {
-    const int64_t end = now_ms() + PTY_PATIENCE_MS;
+    const int64_t end = now_ms() + PTY_TIMEOUT_MS;
     while (length > 0 && now_ms() < end) {
         const ssize_t count = write(self->master, bytes, length);
         if (count > 0) {
@@ -243,7 +243,7 @@ void pty_send(struct pty *self, const char *bytes, size_t length) {
         } else if (errno != EAGAIN && errno != EINTR) {
             return;
         }
-        (void)take_some(self, length > 0 ? 20 : 0);
+        (void)read_some(self, length > 0 ? 20 : 0);
     }
 }
 
@@ -258,9 +258,9 @@ void pty_resize(struct pty *self, int rows, int cols) {
 
 bool pty_shows(struct pty *self, const char *text) {
     const size_t from = self->length;
-    for (int waited_ms = 0; waited_ms < PTY_PATIENCE_MS; waited_ms += 100) {
+    for (int waited_ms = 0; waited_ms < PTY_TIMEOUT_MS; waited_ms += 100) {
         pty_type(self, "\f");
-        pty_take(self, 100);
+        pty_read_for(self, 100);
         if (pty_has(self, from, text))
             return true;
     }
@@ -281,9 +281,9 @@ static int end_of_job(struct pty *self) {
     char report = '?';
     int status = -1;
     struct pollfd wait = { .fd = self->from_shell, .events = POLLIN };
-    const int64_t end = now_ms() + PTY_PATIENCE_MS;
+    const int64_t end = now_ms() + PTY_TIMEOUT_MS;
     while (poll(&wait, 1, 0) == 0 && now_ms() < end)
-        (void)take_some(self, 20);
+        (void)read_some(self, 20);
     if (poll(&wait, 1, 0) <= 0)
         return -1;
     if (read(self->from_shell, &report, 1) != 1 || report != 'e')
@@ -295,9 +295,9 @@ static int end_of_job(struct pty *self) {
 
 int pty_end(struct pty *self) {
     int status = self->from_shell >= 0 ? end_of_job(self) : -1, shell_status;
-    const int64_t end = now_ms() + PTY_PATIENCE_MS;
+    const int64_t end = now_ms() + PTY_TIMEOUT_MS;
     while (pty_is_alive(self) && now_ms() < end) {
-        if (!take_some(self, 10))
+        if (!read_some(self, 10))
             usleep(10000);
     }
     const bool alive = pty_is_alive(self);
@@ -305,13 +305,13 @@ int pty_end(struct pty *self) {
         kill(self->child, SIGKILL);
     waitpid(self->child, &shell_status, 0);
     self->child = -1;
-    pty_take(self, 30);
+    pty_read_for(self, 30);
     if (alive)
         return -1;
     if (self->from_shell < 0)
         status = shell_status;
     if (WIFEXITED(status) && WEXITSTATUS(status) == CANNOT_START)
-        give_up(self->output);
+        bail_out(self->output);
     return status;
 }
 
@@ -354,16 +354,16 @@ void pty_close(struct pty *self) {
 
 bool pty_wait_stopped(struct pty *self) {
     struct pollfd wait = { .fd = self->from_shell, .events = POLLIN };
-    const int64_t end = now_ms() + PTY_PATIENCE_MS;
+    const int64_t end = now_ms() + PTY_TIMEOUT_MS;
     char report = '?';
     while (poll(&wait, 1, 0) == 0 && now_ms() < end)
-        (void)take_some(self, 20);
+        (void)read_some(self, 20);
     return poll(&wait, 1, 0) > 0 && read(self->from_shell, &report, 1) == 1 && report == 's';
 }
 
 void pty_continue(struct pty *self) {
     if (write(self->to_shell, "c", 1) != 1)
-        give_up("the shell went away");
+        bail_out("the shell went away");
 }
 
 /* ---- traces --------------------------------------------------------------------------------- */

@@ -12,7 +12,7 @@
 
 enum {
     PTY_OUTPUT_BYTES = 1 << 22, /* what is kept of the output: the newest half and more */
-    PTY_PATIENCE_MS = 20000,    /* sanitizers and full machines are slow */
+    PTY_TIMEOUT_MS = 20000,     /* sanitizers and full machines are slow */
 };
 
 struct pty {
@@ -24,7 +24,7 @@ struct pty {
     char output[PTY_OUTPUT_BYTES + 1]; /* NUL-terminated; NULs in it are dropped */
 };
 
-struct pty_setting {
+struct pty_options {
     int rows, cols;     /* 0: 24 x 80 */
     const char *term;   /* NULL: xterm-256color; "-": TERM unset */
     const char *locale; /* NULL: C.UTF-8 */
@@ -35,7 +35,7 @@ struct pty_setting {
 };
 
 /* Start `ringleader ARGS...` (NULL-terminated); RINGLEADER says which one. */
-void pty_start(struct pty *self, const struct pty_setting *setting, const char *const *args);
+void pty_start(struct pty *self, const struct pty_options *setting, const char *const *args);
 /* Wait for the first frame.  False: it never came. */
 bool pty_wait_ready(struct pty *self);
 
@@ -43,8 +43,8 @@ void pty_send(struct pty *self, const char *bytes, size_t length);
 void pty_type(struct pty *self, const char *string);
 void pty_resize(struct pty *self, int rows, int cols);
 /* Take what the program writes for so long, and all that is waiting then. */
-void pty_take(struct pty *self, int ms);
-/* Take it until the text appears behind output[from]; false after PTY_PATIENCE_MS. */
+void pty_read_for(struct pty *self, int ms);
+/* Take it until the text appears behind output[from]; false after PTY_TIMEOUT_MS. */
 bool pty_wait_for(struct pty *self, size_t from, const char *text);
 bool pty_has(const struct pty *self, size_t from, const char *text);
 /* Wait until it stands on the screen.  Only what changes is written, so a text may never come
@@ -53,7 +53,7 @@ bool pty_shows(struct pty *self, const char *text);
 bool pty_is_alive(struct pty *self);
 
 /* Wait for the end of the program: what waitpid says, or -1 when it had to be
- * killed after PTY_PATIENCE_MS. */
+ * killed after PTY_TIMEOUT_MS. */
 int pty_end(struct pty *self);
 /* Are the terminal's modes, byte by byte, what they were before? */
 bool pty_modes_restored(struct pty *self);

@@ -35,7 +35,7 @@ int main(void) {
     } widths[] = { { 16, " states" }, { 80, " states, all paths of " } };
     for (int i = 0; i < 2; i++) {
         const int columns = widths[i].columns;
-        pty_start(&pty, &(struct pty_setting){ .rows = 24, .cols = columns },
+        pty_start(&pty, &(struct pty_options){ .rows = 24, .cols = columns },
                   (const char *const[]){ ENDLESS, NULL });
         ok(pty_wait_for(&pty, 0, widths[i].says), "%d columns say `%s`", columns, widths[i].says);
         ok(interrupt() == 130 && pty_has(&pty, 0, "(interrupted); every path of up to "),

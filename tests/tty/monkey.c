@@ -24,19 +24,19 @@
 enum { KEYS_DEFAULT = 800, ROUND = 200, CODES_MAX = 300 };
 
 static struct pty pty;
-static uint64_t chance;
+static uint64_t random_state;
 static int codes[CODES_MAX], code_count;
 
 static unsigned pick(unsigned below) {
-    chance = chance * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
-    return (unsigned)(chance >> 33) % below;
+    random_state = random_state * UINT64_C(6364136223846793005) + UINT64_C(1442695040888963407);
+    return (unsigned)(random_state >> 33) % below;
 }
 
 /* Every code of every page but those that quit. */
 static void collect_codes(void) {
-    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
+    for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int k = keymap_of_page(&pages_of_ring, *page, keys); k-- > 0;) {
+        for (int k = keymap_of_page(&dashboard_pages, *page, keys); k-- > 0;) {
             int each[KEY_CODES_MAX];
             for (int n = key_codes(keys[k], each); n-- > 0;) {
                 bool known = keys[k]->press == key_quit || each[n] == CODE_RESIZE;
@@ -138,7 +138,7 @@ static void slowly(const char *string) {
     for (; *string != '\0'; string++) {
         pty_send(&pty, string, 1);
         if (pick(4) == 0)
-            pty_take(&pty, 1);
+            pty_read_for(&pty, 1);
     }
 }
 
@@ -182,17 +182,17 @@ static void one_key(void) {
         pty_type(&pty, "\033[1;5A\033[99~\300\200\377"); /* nothing that means anything */
     }
     if (pick(3) == 0)
-        pty_take(&pty, 1 + (int)pick(3));
+        pty_read_for(&pty, 1 + (int)pick(3));
 }
 
 /* Out of every dialog, back to the present, at a size where its name is shown. */
-static bool is_itself(void) {
+static bool is_responsive(void) {
     pty_resize(&pty, 24, 200);
     for (int i = 0; i < 4; i++) {
-        pty_take(&pty, 60);
+        pty_read_for(&pty, 60);
         pty_type(&pty, "\033");
     }
-    pty_take(&pty, 500);
+    pty_read_for(&pty, 500);
     pty_type(&pty, "\033[201~"); /* a paste may still lack its end */
     const size_t from = pty.length;
     pty_type(&pty, "\014");
@@ -201,7 +201,7 @@ static bool is_itself(void) {
 
 static bool start(const char *engine, const char *nodes) {
     const char *const args[] = { "--engine", engine, "-n", nodes, "--seed", "1", NULL };
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     return pty_wait_ready(&pty);
 }
 
@@ -213,7 +213,7 @@ static bool is_verdict(int status) {
 
 /* The word "quit" of the footer was clicked at, or a word with a q was typed where there was no
  * prompt: then it has ended well.  It may still be about to. */
-static bool ended_well(void) {
+static bool exited_cleanly(void) {
     const int status = pty_end(&pty);
     const bool well = is_verdict(status) && pty_modes_restored(&pty);
     if (!well)
@@ -229,18 +229,18 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
         for (int i = 0; i < ROUND && pty_is_alive(&pty); i++, pressed++)
             one_key();
         /* It may be far behind, as when ten programs start. */
-        bool itself = is_itself();
-        if (!itself && pty_is_alive(&pty))
-            itself = is_itself();
-        if (!itself)
-            good = ended_well() && start(engine, nodes);
+        bool responsive = is_responsive();
+        if (!responsive && pty_is_alive(&pty))
+            responsive = is_responsive();
+        if (!responsive)
+            good = exited_cleanly() && start(engine, nodes);
     }
     ok(good, "%s, %s nodes: survives %d keys and is itself again", engine, nodes, pressed);
     if (!good)
         note("%s", pty.output + (pty.length > 3000 ? pty.length - 3000 : 0));
     for (int i = 0; i < 4 && pty_is_alive(&pty); i++) {
         pty_type(&pty, "q");
-        pty_take(&pty, 600);
+        pty_read_for(&pty, 600);
     }
     const int status = pty_end(&pty);
     ok(is_verdict(status), "%s, %s nodes: q ends it with a verdict, nothing leaked (%#x)", engine,
@@ -253,9 +253,9 @@ static void on_a_terminal(const char *engine, const char *nodes, int keys) {
 
 /* ---- all of it ---------------------------------------------------------------------------- */
 
-static uint64_t number_from(const char *name, uint64_t otherwise) {
+static uint64_t number_from(const char *name, uint64_t fallback) {
     const char *given = getenv(name);
-    return given != NULL && given[0] != '\0' ? strtoull(given, NULL, 0) : otherwise;
+    return given != NULL && given[0] != '\0' ? strtoull(given, NULL, 0) : fallback;
 }
 
 /* What is saved is saved in a folder of our own. */
@@ -289,7 +289,7 @@ int main(void) {
     char work[] = "/tmp/ringleader-monkey-XXXXXX", root[2000];
     const int keys = (int)number_from("MONKEY_KEYS", KEYS_DEFAULT);
     const uint64_t seed = number_from("MONKEY_SEED", 1);
-    chance = seed;
+    random_state = seed;
     note("MONKEY_SEED=%llu MONKEY_KEYS=%d", (unsigned long long)seed, keys);
     collect_codes();
     enter(work, root, sizeof root);

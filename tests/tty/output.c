@@ -48,10 +48,10 @@ static size_t first_broken(size_t whole) {
 
 static void frames_are_whole(const char *term, int ms) {
     const char *const args[] = { "-n", "2", NULL };
-    const struct pty_setting setting = { .rows = 10, .cols = 40, .term = term };
+    const struct pty_options setting = { .rows = 10, .cols = 40, .term = term };
     pty_start(&pty, &setting, args);
     ok(pty_wait_ready(&pty), "%s: started", term);
-    pty_take(&pty, ms);
+    pty_read_for(&pty, ms);
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
     ok(status == 0, "%s: q ends it with 0 (%#x)", term, (unsigned)status);

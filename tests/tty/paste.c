@@ -18,20 +18,20 @@ static void start(void) {
     if (fd >= 0)
         close(fd);
     /* A busy machine may put more than the usual 25 ms between the bytes of a bracket. */
-    pty_start(&pty, &(struct pty_setting){ .extra = "ESCDELAY=60000" }, args);
+    pty_start(&pty, &(struct pty_options){ .extra = "ESCDELAY=60000" }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "started");
 }
 
 /* Ends it; how many commands of this text the trace has, or -1. */
 static int end_and_count(const char *command) {
-    char wanted[200];
+    char expected[200];
     pty_type(&pty, "\033");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
     pty_close(&pty);
-    snprintf(wanted, sizeof wanted, "\"event\":\"command\",\"text\":\"%s", command);
-    const int count = count_lines(trace, wanted);
+    snprintf(expected, sizeof expected, "\"event\":\"command\",\"text\":\"%s", command);
+    const int count = count_lines(trace, expected);
     unlink(trace);
     return status == 0 ? count : -1;
 }
@@ -42,10 +42,10 @@ static void bracketed_whole(void) {
     for (int i = 0; i < 2000 && pty_is_alive(&pty); i++)
         pty_type(&pty, "kill all nodes\rKq\r:kill A\r");
     pty_type(&pty, "\033[201~");
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     ok(pty_is_alive(&pty), "50 kB in brackets: lives");
     pty_type(&pty, "2k");
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     ok(end_and_count("kill B\"") == 1, "the key after it acts");
 }
 
@@ -54,19 +54,19 @@ static void bracketed_byte_by_byte(void) {
     start();
     for (const char *at = paste; *at != '\0'; at++) {
         pty_send(&pty, at, 1);
-        pty_take(&pty, 5);
+        pty_read_for(&pty, 5);
     }
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     ok(pty_is_alive(&pty), "byte by byte: lives");
     ok(end_and_count("") == 0, "byte by byte: nothing was done to the cluster");
 }
 
-static void held_up_in_the_middle(void) {
+static void delayed_in_the_middle(void) {
     start();
     pty_type(&pty, "\033[200~k");
-    pty_take(&pty, 700);
+    pty_read_for(&pty, 700);
     pty_type(&pty, "2k\033[201~");
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     ok(end_and_count("") == 0, "a paste that is held up for a moment stays text");
 }
 
@@ -74,27 +74,27 @@ static void end_never_comes(void) {
     start();
     pty_type(&pty, "\033[200~kkkkKK");
     ok(pty_wait_for(&pty, 0, "pasted"), "it says that pasted text does nothing");
-    pty_take(&pty, 5000);
+    pty_read_for(&pty, 5000);
     pty_type(&pty, "3k");
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     ok(end_and_count("") == 1, "an unterminated paste is over after some seconds, and only then");
 }
 
 static void into_the_prompt(void) {
     start();
     pty_type(&pty, ":");
-    pty_take(&pty, 50);
+    pty_read_for(&pty, 50);
     pty_type(&pty, "\033[200~kill B\rkill C\r\033[201~");
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     pty_type(&pty, "\025kill C\r"); /* clear the line, then a real Enter */
-    pty_take(&pty, 300);
+    pty_read_for(&pty, 300);
     ok(end_and_count("") == 1, "pasted lines wait in the prompt for a real Enter");
 }
 
 int main(void) {
     bracketed_whole();
     bracketed_byte_by_byte();
-    held_up_in_the_middle();
+    delayed_in_the_middle();
     end_never_comes();
     into_the_prompt();
     return tap_end();

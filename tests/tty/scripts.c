@@ -6,14 +6,14 @@
 
 static struct pty pty;
 
-static void plays(const char *name, const char *engine, int rows, int cols) {
+static void assert_script_passes(const char *name, const char *engine, int rows, int cols) {
     char path[100];
     snprintf(path, sizeof path, "tests/tty/%s.keys", name);
     const char *const args[] = { "--engine", engine, "--seed", "7", "--keys", path, NULL };
-    pty_start(&pty, &(struct pty_setting){ .rows = rows, .cols = cols }, args);
+    pty_start(&pty, &(struct pty_options){ .rows = rows, .cols = cols }, args);
     /* longer than its longest wait, so that it can say itself what it waited for */
     for (int i = 0; i < 600 && pty_is_alive(&pty); i++)
-        pty_take(&pty, 100);
+        pty_read_for(&pty, 100);
     const int status = pty_end(&pty);
     ok(status == 0, "%s at %dx%d with %s ends with 0 (%#x)", name, cols, rows, engine,
        (unsigned)status);
@@ -24,8 +24,8 @@ static void plays(const char *name, const char *engine, int rows, int cols) {
 }
 
 int main(void) {
-    plays("tour", "sim", 24, 80);
-    plays("tour", "threads", 40, 120);
-    plays("threads", "threads", 30, 100);
+    assert_script_passes("tour", "sim", 24, 80);
+    assert_script_passes("tour", "threads", 40, 120);
+    assert_script_passes("threads", "threads", 30, 100);
     return tap_end();
 }

@@ -16,18 +16,18 @@ static struct pty pty;
 static const char *const five[] = { NULL };
 
 /* All that end a process by default and can be caught, but PIPE and XFSZ: those are ignored. */
-static const int ends[] = { SIGINT,  SIGTERM,   SIGHUP,  SIGQUIT, SIGUSR1,   SIGUSR2,
-                            SIGALRM, SIGXCPU,   SIGPROF, SIGPOLL, SIGVTALRM, SIGPWR,
-                            SIGSYS,  SIGSTKFLT, SIGSEGV, SIGABRT, SIGBUS,    SIGFPE,
-                            SIGILL,  SIGTRAP,   64 /* real-time */ };
+static const int fatal_signals[] = { SIGINT,  SIGTERM,   SIGHUP,  SIGQUIT, SIGUSR1,   SIGUSR2,
+                                     SIGALRM, SIGXCPU,   SIGPROF, SIGPOLL, SIGVTALRM, SIGPWR,
+                                     SIGSYS,  SIGSTKFLT, SIGSEGV, SIGABRT, SIGBUS,    SIGFPE,
+                                     SIGILL,  SIGTRAP,   64 /* real-time */ };
 
 /* The signal itself is seen by the parent, not an exit code. */
-static bool is_defect(int number) {
+static bool is_crash_signal(int number) {
     return number == SIGSEGV || number == SIGABRT || number == SIGBUS || number == SIGFPE ||
            number == SIGILL || number == SIGTRAP || number == SIGSYS;
 }
 
-static void terminal_is_given_back(const char *end, size_t from) {
+static void terminal_is_restored(const char *end, size_t from) {
     static const char *const sequences[] = { "\033[?1049l", "\033[?1000l", "\033[?1006l",
                                              "\033[?2004l", "\033[?25h" };
     ok(pty_modes_restored(&pty), "%s: the modes are byte by byte as before", end);
@@ -37,22 +37,22 @@ static void terminal_is_given_back(const char *end, size_t from) {
 }
 
 static void every_end_restores_the_terminal(void) {
-    for (size_t i = 0; i < sizeof ends / sizeof ends[0]; i++) {
-        const int number = ends[i];
+    for (size_t i = 0; i < sizeof fatal_signals / sizeof fatal_signals[0]; i++) {
+        const int number = fatal_signals[i];
         const char *name = strsignal(number);
-        pty_start(&pty, &(struct pty_setting){ 0 }, five);
+        pty_start(&pty, &(struct pty_options){ 0 }, five);
         ok(pty_wait_ready(&pty) && pty_modes_raw(&pty), "%s: started", name);
         const size_t from = pty.length;
         kill(pty.child, number);
         const int status = pty_end(&pty);
-        if (is_defect(number)) {
+        if (is_crash_signal(number)) {
             ok(status != -1 && WIFSIGNALED(status) && WTERMSIG(status) == number,
                "%s: ended by the signal itself (status %#x)", name, (unsigned)status);
         } else {
             ok(status != -1 && WIFEXITED(status) && WEXITSTATUS(status) == 128 + number,
                "%s: exit 128 + %d (status %#x)", name, number, (unsigned)status);
         }
-        terminal_is_given_back(name, from);
+        terminal_is_restored(name, from);
         pty_close(&pty);
     }
 }
@@ -66,14 +66,14 @@ static void q_and_ctrl_c(void) {
                  { "\003", "Ctrl-C", 130 },
                  { ":quit\r", ":quit", 0 } };
     for (size_t i = 0; i < sizeof ways / sizeof ways[0]; i++) {
-        pty_start(&pty, &(struct pty_setting){ 0 }, five);
+        pty_start(&pty, &(struct pty_options){ 0 }, five);
         ok(pty_wait_ready(&pty), "%s: started", ways[i].name);
         const size_t from = pty.length;
         pty_type(&pty, ways[i].keys);
         const int status = pty_end(&pty);
         ok(WIFEXITED(status) && WEXITSTATUS(status) == ways[i].code, "%s: exit %d (status %#x)",
            ways[i].name, ways[i].code, (unsigned)status);
-        terminal_is_given_back(ways[i].name, from);
+        terminal_is_restored(ways[i].name, from);
         pty_close(&pty);
     }
 }
@@ -81,16 +81,16 @@ static void q_and_ctrl_c(void) {
 /* At any instant, the first ones included, where the terminal is just being taken.
  * TERM_TIMES=10000 in the environment for a long run. */
 static void term_at_any_instant(void) {
-    const char *wanted = getenv("TERM_TIMES");
-    const int times = wanted != NULL ? atoi(wanted) : 40;
+    const char *expected = getenv("TERM_TIMES");
+    const int times = expected != NULL ? atoi(expected) : 40;
     int ended = 0, restored = 0;
     srand(7);
     for (int i = 0; i < times; i++) {
-        pty_start(&pty, &(struct pty_setting){ 0 }, five);
-        pty_take(&pty, 1 + rand() % 120);
+        pty_start(&pty, &(struct pty_options){ 0 }, five);
+        pty_read_for(&pty, 1 + rand() % 120);
         pty_type(&pty, "Kh");
         pty_resize(&pty, 10 + rand() % 40, 40 + rand() % 80);
-        pty_take(&pty, rand() % 20);
+        pty_read_for(&pty, rand() % 20);
         kill(pty.child, SIGTERM);
         const int status = pty_end(&pty);
         ended += status != -1 && ((WIFEXITED(status) && WEXITSTATUS(status) == 128 + SIGTERM) ||
@@ -106,9 +106,9 @@ static void the_trace_is_whole_after_a_signal(void) {
     char path[] = "/tmp/ringleader-tty-XXXXXX", line[8192], last[8192] = "";
     const int fd = mkstemp(path);
     const char *const args[] = { "--trace", path, NULL };
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     ok(fd >= 0 && pty_wait_ready(&pty), "trace: started");
-    pty_take(&pty, 500);
+    pty_read_for(&pty, 500);
     kill(pty.child, SIGTERM);
     (void)pty_end(&pty);
     FILE *in = fopen(path, "r");
@@ -125,7 +125,7 @@ static void the_trace_is_whole_after_a_signal(void) {
 }
 
 /* A trace that comes through a pipe, and nobody writes on: it ends in the middle of a line. */
-static void a_slow_pipe_holds_nothing_up(void) {
+static void a_slow_pipe_blocks_nothing(void) {
     char folder[] = "/tmp/ringleader-tty-XXXXXX", path[64], trace[1000];
     FILE *in = fopen("tests/data/traces/clean_terms.jsonl", "r");
     const size_t length = in != NULL ? fread(trace, 1, sizeof trace, in) : 0;
@@ -134,7 +134,7 @@ static void a_slow_pipe_holds_nothing_up(void) {
     const char *const args[] = { path, NULL };
     for (int i = 0; i < 2; i++) {
         ok(write(pipe, trace, length) == sizeof trace, "pipe: half a trace is written");
-        pty_start(&pty, &(struct pty_setting){ 0 }, args);
+        pty_start(&pty, &(struct pty_options){ 0 }, args);
         ok(pty_wait_ready(&pty) && pty_wait_for(&pty, 0, "reading"), "pipe: it is shown");
         if (i == 0)
             pty_type(&pty, "q");
@@ -157,6 +157,6 @@ int main(void) {
     q_and_ctrl_c();
     term_at_any_instant();
     the_trace_is_whole_after_a_signal();
-    a_slow_pipe_holds_nothing_up();
+    a_slow_pipe_blocks_nothing();
     return tap_end();
 }

@@ -18,12 +18,12 @@ static bool draws_whole(const char *text) {
 static void every_small_size(const char *nodes) {
     const char *const args[] = { "-n", nodes, NULL };
     int sizes = 0;
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     ok(pty_wait_ready(&pty), "%s nodes: started", nodes);
     for (int rows = 1; rows <= 30 && pty_is_alive(&pty); rows++) {
         for (int cols = 1; cols <= 100; cols += rows < 4 ? 1 : 7) {
             pty_resize(&pty, rows, cols);
-            pty_take(&pty, 2);
+            pty_read_for(&pty, 2);
             sizes++;
         }
     }
@@ -40,19 +40,19 @@ static void random_resizes(void) {
     static const char *const keys[] = { "p", "f", ":ki", "/x", "?", "\033", "\r", "K", "h", "\t" };
     const char *const args[] = { NULL };
     srand(11);
-    pty_start(&pty, &(struct pty_setting){ 0 }, args);
+    pty_start(&pty, &(struct pty_options){ 0 }, args);
     ok(pty_wait_ready(&pty), "random: started");
     for (int i = 0; i < 300 && pty_is_alive(&pty); i++) {
         pty_resize(&pty, rand() % 120, rand() % 350);
         if (i % 3 == 0)
             pty_type(&pty, keys[rand() % 10]);
-        pty_take(&pty, rand() % 8);
+        pty_read_for(&pty, rand() % 8);
     }
     ok(pty_is_alive(&pty), "random: survives 300 of them up to 119x349, 0x0 among them");
     pty_type(&pty, "\033");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     pty_type(&pty, "\033");
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     ok(draws_whole("ringleader"), "random: and is itself again");
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
@@ -63,9 +63,9 @@ static void random_resizes(void) {
 
 static void starts_at(int rows, int cols) {
     const char *const args[] = { NULL };
-    pty_start(&pty, &(struct pty_setting){ .rows = rows, .cols = cols }, args);
+    pty_start(&pty, &(struct pty_options){ .rows = rows, .cols = cols }, args);
     ok(pty_wait_for(&pty, 0, "\033[?2004h"), "starts at %dx%d", rows, cols);
-    pty_take(&pty, 100);
+    pty_read_for(&pty, 100);
     pty_type(&pty, "q");
     const int status = pty_end(&pty);
     ok(status == 0, "and q ends it with 0 (%#x)", (unsigned)status);

@@ -11,7 +11,7 @@ static struct pty pty;
 int main(void) {
     static const char *const args[] = { "test",    "--only",           "random",
                                         "--seeds", "1..1000000000000", NULL };
-    pty_start(&pty, &(struct pty_setting){ .rows = 24 }, args);
+    pty_start(&pty, &(struct pty_options){ .rows = 24 }, args);
     ok(pty_wait_for(&pty, 0, " of 1,000,000,000,000 runs done"), "it says how far it is");
     ok(pty_wait_for(&pty, 0, ", about ") && pty_wait_for(&pty, 0, " d left"),
        "and how many days are left");

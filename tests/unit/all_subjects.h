@@ -8,5 +8,5 @@
 
 __attribute__((constructor)) static void use_all_subjects(void) {
     static const struct subject *const all[] = { FULL_SUBJECTS };
-    subjects_use(all);
+    subjects_register(all);
 }

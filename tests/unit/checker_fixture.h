@@ -15,7 +15,8 @@
 
 #include "unit/trace_fixture.h"
 
-#define LIVENESS (1u << PROPERTY_L1 | 1u << PROPERTY_L2 | 1u << PROPERTY_L3)
+#define LIVENESS                                                                                   \
+    (1u << PROPERTY_RECOVERY | 1u << PROPERTY_FIRST_ELECTION | 1u << PROPERTY_STABILITY)
 
 static struct monitor monitor;
 static struct text *found;
@@ -23,14 +24,14 @@ static char details[VIOLATIONS_MAX * EVENT_TEXT_BYTES];
 static int64_t violated_us; /* when the last violation began */
 
 static inline void note_violation(struct event_sink *sink, const struct event *event) {
-    static struct text words;
+    static struct text details_text;
     if (event->kind != EVENT_VIOLATION || found == NULL)
         return;
     assert_true(event->t_us <= trace.now_us);
     violated_us = event_violated_us(event);
     if (found->length == 0)
-        words = text_in(details, sizeof details);
-    text_addf(&words, "%s%s", found->length > 0 ? " | " : "", event->detail);
+        details_text = text_init(details, sizeof details);
+    text_addf(&details_text, "%s%s", found->length > 0 ? " | " : "", event->detail);
     text_addf(found, "%s%s", found->length > 0 ? " " : "", property_code(event->property));
 }
 
@@ -39,17 +40,17 @@ static inline void put_to_monitor(const struct event *event) {
 }
 
 /* Judges these properties from the beginning, by trace.header as it is now. */
-static inline void judge_from_start(uint32_t properties) {
+static inline void check_from_start(uint32_t properties) {
     static struct event_sink sink = { note_violation };
     monitor_init(&monitor, &trace.header, &sink);
-    monitor.judged = properties;
+    monitor.checked_properties = properties;
 }
 
-static inline void judge(const char *line, struct text *out) {
+static inline void check_line(const char *line, struct text *out) {
     found = out;
-    line = take_time(line);
+    line = consume_time(line);
     if (*line == '\0')
-        monitor_time(&monitor, trace.now_us);
+        monitor_check_deadlines(&monitor, trace.now_us);
     else if (text_equal(line, "details"))
         text_add(out, details);
     else if (text_equal(line, "when"))
@@ -61,4 +62,4 @@ static inline void judge(const char *line, struct text *out) {
 }
 
 /* One line, made as by printf(). */
-#define JUDGE(...) STORY(judge, text_temp(__VA_ARGS__))
+#define CHECK_LINE(...) SCRIPT(check_line, text_temp(__VA_ARGS__))

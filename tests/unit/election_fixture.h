@@ -59,44 +59,45 @@ static inline void ring_of(uint8_t nodes, enum quorum_policy policy) {
 
 /* ---- reading ---- */
 
-static inline void given(const char *text) {
+static inline void set_state(const char *text) {
     char *line = text_temp("%s", text);
     memset(&node, 0, sizeof node);
-    node.me = node_of(next_word(&line));
+    node.id = node_of(next_word(&line));
     const char *word = next_word(&line);
     while (!text_equal(word, role_names[node.role]))
         REQUIRE(++node.role < ROLE_COUNT);
-    node.hard_state.voted = NODE_NONE;
-    node.pre_vote_us = node.lease_us = node.candidate_since_us = node.heartbeat_us = TIME_PAST;
+    node.hard_state.voted_for = NODE_NONE;
+    node.last_pre_vote_us = node.lease_until_us = node.candidate_since_us = node.next_heartbeat_us =
+        TIME_PAST;
     if (node.role != ROLE_FOLLOWER) {
-        node.hard_state = (struct hard_state){ 1, node.me };
+        node.hard_state = (struct hard_state){ 1, node.id };
         node.vote_until_us = MS(300);
-        node.pre_vote_us = node.candidate_since_us = 0;
-        node.heartbeat_us = MS(100);
+        node.last_pre_vote_us = node.candidate_since_us = 0;
+        node.next_heartbeat_us = MS(100);
     }
     if (node.role == ROLE_LEADER)
-        node.lease_us = MS(200);
+        node.lease_until_us = MS(200);
     while (*(word = next_word(&line)) != '\0') {
         if (text_equal(word, "term"))
             node.hard_state.term = next_number(&line);
         else if (text_equal(word, "voted"))
-            node.hard_state.voted = node_of(next_word(&line));
+            node.hard_state.voted_for = node_of(next_word(&line));
         else if (text_equal(word, "follows"))
-            node.follows = true;
+            node.is_following = true;
         else if (text_equal(word, "bound"))
             node.vote_until_us = next_time(&line);
         else if (text_equal(word, "tried"))
-            node.pre_vote_us = next_time(&line);
+            node.last_pre_vote_us = next_time(&line);
         else if (text_equal(word, "since"))
             node.candidate_since_us = next_time(&line);
         else if (text_equal(word, "beat"))
-            node.heartbeat_us = next_time(&line);
+            node.next_heartbeat_us = next_time(&line);
         else if (text_equal(word, "lease"))
-            node.lease_us = next_time(&line);
+            node.lease_until_us = next_time(&line);
         else if (text_equal(word, "token"))
             node.lease_term = next_number(&line);
         else if (text_equal(word, "answers"))
-            node.answers = nodes_of(next_word(&line));
+            node.collected_votes = nodes_of(next_word(&line));
         else if (text_equal(word, "resigned"))
             node.resigned = true;
         else if (text_equal(word, "backoff"))
@@ -128,15 +129,15 @@ static inline struct input input_of(const char *text) {
             input.kind = INPUT_MESSAGE;
             *message = new_message(message_by_word(next_word(&line)), node_of(word), 1, 0);
             message->hop = 7;
-            message->tried_us = MS(1234); /* on the sender's clock */
-            while (config.next[message->from] != node.me)
+            message->hop_sent_us = MS(1234); /* on the sender's clock */
+            while (config.next[message->from] != node.id)
                 message->from++;
         } else if (text_equal(word, "ack")) {
             input.kind = INPUT_MESSAGE;
             *message = (struct message){ .kind = MESSAGE_ACKNOWLEDGEMENT,
-                                         .from = config.next[node.me],
+                                         .from = config.next[node.id],
                                          .hop = next_number(&line),
-                                         .tried_us = input.now_us };
+                                         .hop_sent_us = input.now_us };
         } else if (text_equal(word, "resign"))
             input.kind = INPUT_RESIGN;
         else if (text_equal(word, "from"))
@@ -150,17 +151,17 @@ static inline struct input input_of(const char *text) {
         else if (text_equal(word, "votes"))
             message->votes = nodes_of(next_word(&line));
         else if (text_equal(word, "need"))
-            message->need = next_number(&line);
+            message->needed_term = next_number(&line);
         else if (text_equal(word, "hop"))
             message->hop = next_number(&line);
         else if (text_equal(word, "took"))
-            message->tried_us -= next_time(&line);
+            message->hop_sent_us -= next_time(&line);
         else if (text_equal(word, "absent"))
             input.membership.absent = nodes_of(next_word(&line));
         else if (text_equal(word, "members"))
             input.membership.members = nodes_of(next_word(&line));
         else if (text_equal(word, "granted"))
-            input.membership.granted = next_number(&line);
+            input.membership.granted_term = next_number(&line);
         else
             fail_msg("`%s` in `%s`", word, text);
     }
@@ -188,76 +189,78 @@ static inline void show_differences(struct text *out, const struct message *sent
         text_addf(out, ", term %s", term_of(sent->term).data);
     if (sent->sent_us != usual->sent_us)
         text_addf(out, ", sent %s", ms_of(sent->sent_us).data);
-    if (sent->need != usual->need)
-        text_addf(out, ", need %s", term_of(sent->need).data);
+    if (sent->needed_term != usual->needed_term)
+        text_addf(out, ", need %s", term_of(sent->needed_term).data);
     if (set_equal(sent->votes, usual->votes))
         return;
     text_addf(out, ", votes %s", letters(sent->votes).data);
 }
 
-/* `known` is the node as the effects so far show it, and `came` is the message at hand. */
+/* `known` is the node as the effects so far show it, and `received` is the message at hand. */
 static inline void show_effect(struct text *out, const struct effect *effect, struct elect *known,
-                               struct message *came, int64_t now_us) {
+                               struct message *received, int64_t now_us) {
     const struct message *message = &effect->message;
     const char *directly = message->direct ? " directly" : "";
     switch (effect->kind) {
     case EFFECT_PERSIST:
         known->hard_state = effect->hard_state;
         text_addf(out, "store term %s for %s", term_of(known->hard_state.term).data,
-                  node_name(known->hard_state.voted));
+                  node_name(known->hard_state.voted_for));
         return;
     case EFFECT_SEND:
-        if (message->origin != node.me || message->why == WHY_SILENCE) {
+        if (message->origin != node.id || message->reason == REASON_HOP_TIMEOUT) {
             text_addf(out, "%s %s", message->direct ? "answer" : "pass to", node_name(effect->to));
-            show_differences(out, message, came);
+            show_differences(out, message, received);
         } else {
             const struct message fresh =
-                new_message(message->kind, node.me, known->hard_state.term, now_us);
+                new_message(message->kind, node.id, known->hard_state.term, now_us);
             text_addf(out, "%s%s to %s", message_names[message->kind], directly,
                       node_name(effect->to));
             show_differences(out, message, &fresh);
         }
         return;
     case EFFECT_SKIP:
-        *came = *message;
+        *received = *message;
         text_addf(out, "skip %s", node_name(effect->to));
         return;
     case EFFECT_DROP:
-        text_addf(out, "drop%s", effect->reason == DROP_SUPERSEDED ? " " : "");
-        if (effect->reason == DROP_SUPERSEDED)
+        text_addf(out, "drop%s", effect->drop_reason == DROP_SUPERSEDED ? " " : "");
+        if (effect->drop_reason == DROP_SUPERSEDED)
             text_add(out, name_of(message).data);
         else
-            assert_string_equal(name_of(message).data, name_of(came).data);
-        text_addf(out, ": %s", drop_table[effect->reason].name);
+            assert_string_equal(name_of(message).data, name_of(received).data);
+        text_addf(out, ": %s", drop_table[effect->drop_reason].name);
         return;
     case EFFECT_PRE_VOTE:
-        known->pre_vote_us = now_us;
+        known->last_pre_vote_us = now_us;
         text_add(out, "campaign");
         break;
     case EFFECT_ROLE:
         known->role = effect->role;
-        if (known->role == ROLE_FOLLOWER) { /* elect_check() sees to that */
-            known->lease_us = known->candidate_since_us = known->heartbeat_us = TIME_PAST;
+        if (known->role == ROLE_FOLLOWER) { /* elect_check_invariants() sees to that */
+            known->lease_until_us = known->candidate_since_us = known->next_heartbeat_us =
+                TIME_PAST;
             known->lease_term = 0;
         }
-        text_addf(out, "%s by rule %d", role_names[effect->role], reason_table[effect->why].rule);
+        text_addf(out, "%s by rule %d", role_names[effect->role],
+                  reason_table[effect->reason].rule);
         break;
     case EFFECT_LEASE:
-        known->lease_us = effect->until_us;
+        known->lease_until_us = effect->until_us;
         known->lease_term = effect->term;
         text_addf(out, "lease %s by %s", ms_of(effect->until_us).data, letters(effect->votes).data);
         break;
     case EFFECT_VOTE:
         known->vote_until_us = effect->until_us;
         text_addf(out, "bound %s", ms_of(effect->until_us).data);
-        assert_int_equal(effect->hard_state.voted, known->hard_state.voted);
+        assert_int_equal(effect->hard_state.voted_for, known->hard_state.voted_for);
         break;
     case EFFECT_FOLLOW:
-        known->follows = true;
-        text_addf(out, "follow %s", node_name(effect->hard_state.voted));
+        known->is_following = true;
+        text_addf(out, "follow %s", node_name(effect->hard_state.voted_for));
         break;
     case EFFECT_RELEASE:
-        text_addf(out, "free of %s", node_name(effect->hard_state.voted));
+        text_addf(out, "free of %s", node_name(effect->hard_state.voted_for));
         break;
     }
     assert_int_equal(effect->term, known->hard_state.term);
@@ -267,23 +270,23 @@ static inline void show_changes(struct text *out, const struct elect *known) {
     struct text all = text_local(200);
     assert_int_equal(node.role, known->role);
     assert_int_equal(node.hard_state.term, known->hard_state.term);
-    assert_int_equal(node.hard_state.voted, known->hard_state.voted);
-    assert_int_equal(node.lease_us, known->lease_us);
+    assert_int_equal(node.hard_state.voted_for, known->hard_state.voted_for);
+    assert_int_equal(node.lease_until_us, known->lease_until_us);
     assert_int_equal(node.lease_term, known->lease_term);
     if (node.vote_until_us != known->vote_until_us) {
         text_addf(&all, ", bound %s", ms_of(node.vote_until_us).data);
     }
-    if (node.follows != known->follows)
-        text_add(&all, node.follows ? ", follows" : ", no leader");
-    if (node.pre_vote_us != known->pre_vote_us)
-        text_addf(&all, ", tried %s", ms_of(node.pre_vote_us).data);
+    if (node.is_following != known->is_following)
+        text_add(&all, node.is_following ? ", follows" : ", no leader");
+    if (node.last_pre_vote_us != known->last_pre_vote_us)
+        text_addf(&all, ", tried %s", ms_of(node.last_pre_vote_us).data);
     if (node.candidate_since_us != known->candidate_since_us) {
         text_addf(&all, ", since %s", ms_of(node.candidate_since_us).data);
     }
-    if (node.heartbeat_us != known->heartbeat_us)
-        text_addf(&all, ", beat %s", ms_of(node.heartbeat_us).data);
-    if (!set_equal(node.answers, known->answers)) {
-        text_addf(&all, ", answers %s", letters(node.answers).data);
+    if (node.next_heartbeat_us != known->next_heartbeat_us)
+        text_addf(&all, ", beat %s", ms_of(node.next_heartbeat_us).data);
+    if (!set_equal(node.collected_votes, known->collected_votes)) {
+        text_addf(&all, ", answers %s", letters(node.collected_votes).data);
     }
     if (node.resigned != known->resigned) {
         text_add(&all, node.resigned ? ", resigned" : ", not resigned");
@@ -297,11 +300,11 @@ static inline void show_changes(struct text *out, const struct elect *known) {
 /* ---- what holds at every step ---- */
 
 static inline bool is_awaited(const struct effect *send, int64_t now_us) {
-    for (int i = 0; i < node.waiting_count; i++) {
-        const struct waiting *hop = &node.waiting[i];
+    for (int i = 0; i < node.pending_hop_count; i++) {
+        const struct pending_hop *hop = &node.pending_hops[i];
         if (hop->message.hop != send->message.hop || hop->to != send->to)
             continue;
-        return hop->deadline_us == now_us + elect_hop_wait_us(&node, &config.timers);
+        return hop->deadline_us == now_us + elect_hop_timeout_us(&node, &config.timers);
     }
     return false;
 }
@@ -309,38 +312,40 @@ static inline bool is_awaited(const struct effect *send, int64_t now_us) {
 /* A message that came round the ring is acknowledged first.  One that leaves so has the next hop
  * number, and is waited for until it is acknowledged, skipped or superseded. */
 static inline void check_hops(const struct elect *before, const struct input *input) {
-    const struct message *came = &input->message;
-    const bool is_ack = input->kind == INPUT_MESSAGE && came->kind == MESSAGE_ACKNOWLEDGEMENT;
-    bool owes_ack = input->kind == INPUT_MESSAGE && !is_ack && !came->direct && effects.count > 0;
-    int waiting = before->waiting_count;
-    uint32_t hop = before->hop;
-    for (int i = 0; i < before->waiting_count; i++) {
-        waiting -= is_ack && before->waiting[i].message.hop == came->hop;
+    const struct message *received = &input->message;
+    const bool is_ack = input->kind == INPUT_MESSAGE && received->kind == MESSAGE_ACKNOWLEDGEMENT;
+    bool needs_ack =
+        input->kind == INPUT_MESSAGE && !is_ack && !received->direct && effects.count > 0;
+    int waiting = before->pending_hop_count;
+    uint32_t hop = before->last_hop;
+    for (int i = 0; i < before->pending_hop_count; i++) {
+        waiting -= is_ack && before->pending_hops[i].message.hop == received->hop;
     }
-    for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
+    for (const struct effect *effect = effects.items; effect < effects.items + effects.count;
+         effect++) {
         const struct message *sent = &effect->message;
         waiting -= effect->kind == EFFECT_SKIP;
-        waiting -= effect->kind == EFFECT_DROP && effect->reason == DROP_SUPERSEDED;
+        waiting -= effect->kind == EFFECT_DROP && effect->drop_reason == DROP_SUPERSEDED;
         if (effect->kind != EFFECT_SEND)
             continue;
-        assert_true(sent->from == node.me && effect->to != node.me);
-        assert_int_equal(sent->kind == MESSAGE_ACKNOWLEDGEMENT, owes_ack);
-        if (owes_ack) {
-            assert_true(effect->to == came->from && sent->origin == came->origin);
-            assert_true(sent->hop == came->hop && sent->tried_us == came->tried_us);
+        assert_true(sent->from == node.id && effect->to != node.id);
+        assert_int_equal(sent->kind == MESSAGE_ACKNOWLEDGEMENT, needs_ack);
+        if (needs_ack) {
+            assert_true(effect->to == received->from && sent->origin == received->origin);
+            assert_true(sent->hop == received->hop && sent->hop_sent_us == received->hop_sent_us);
             assert_true(!sent->direct && set_is_empty(sent->votes));
-            owes_ack = false;
+            needs_ack = false;
         } else if (!sent->direct) {
-            assert_true(sent->hop == ++hop && sent->tried_us == input->now_us);
+            assert_true(sent->hop == ++hop && sent->hop_sent_us == input->now_us);
             assert_true(is_awaited(effect, input->now_us));
             waiting++;
         }
     }
-    assert_false(owes_ack);
-    assert_int_equal(node.waiting_count, waiting);
-    for (int i = waiting; i < WAITING_MAX; i++) { /* equal nodes are equal bytes */
-        static const struct waiting nothing;
-        assert_memory_equal(&node.waiting[i], &nothing, sizeof nothing);
+    assert_false(needs_ack);
+    assert_int_equal(node.pending_hop_count, waiting);
+    for (int i = waiting; i < PENDING_HOPS_MAX; i++) { /* equal nodes are equal bytes */
+        static const struct pending_hop nothing;
+        assert_memory_equal(&node.pending_hops[i], &nothing, sizeof nothing);
     }
 }
 
@@ -351,23 +356,24 @@ static inline void apply(const char *line, struct text *out) {
     struct input input = input_of(restarts ? text_temp("%d", atoi(line)) : line);
     struct elect known = node;
     if (restarts) {
-        given(text_temp("%s follower, bound %d", node_name(node.me), atoi(line)));
+        set_state(text_temp("%s follower, bound %d", node_name(node.id), atoi(line)));
         node.hard_state = known.hard_state;
         known = node;
         memset(&node, 0xee, sizeof node);
-        elect_start(&node, &config, known.me, known.hard_state, 77, input.now_us, &effects);
-        known.hop = 77;
-        assert_int_equal(node.hop, 77);
+        elect_start(&node, &config, known.id, known.hard_state, 77, input.now_us, &effects);
+        known.last_hop = 77;
+        assert_int_equal(node.last_hop, 77);
     } else {
         elect_step(&node, &config, &input, &effects);
     }
-    elect_check(&node, &config);
+    elect_check_invariants(&node, &config);
     check_hops(&known, &input);
-    for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
+    for (const struct effect *effect = effects.items; effect < effects.items + effects.count;
+         effect++) {
         const bool sends = effect->kind == EFFECT_SEND;
         if (sends && effect->message.kind == MESSAGE_ACKNOWLEDGEMENT)
             continue;
-        if (sends && effect > effects.v && effect[-1].kind == EFFECT_SEND &&
+        if (sends && effect > effects.items && effect[-1].kind == EFFECT_SEND &&
             effect[-1].message.direct && effect->message.direct) {
             text_add(out, node_name(effect->to)); /* the same to several nodes */
             show_differences(out, &effect->message, &effect[-1].message);
@@ -383,15 +389,15 @@ static inline void apply(const char *line, struct text *out) {
 static inline void step(const char *line, struct text *out) {
     static struct elect before;
     static char last[200];
-    if (take(&line, "deadline")) {
+    if (consume(&line, "deadline")) {
         text_add(out, ms_of(elect_deadline(&node, &config)).data);
-    } else if (take(&line, "waiting")) {
-        for (int i = 0; i < node.waiting_count; i++) {
-            const struct waiting *hop = &node.waiting[i];
+    } else if (consume(&line, "waiting")) {
+        for (int i = 0; i < node.pending_hop_count; i++) {
+            const struct pending_hop *hop = &node.pending_hops[i];
             text_addf(out, "%s%s at %s until %s", i > 0 ? ", " : "", name_of(&hop->message).data,
                       node_name(hop->to), ms_of(hop->deadline_us).data);
         }
-    } else if (take(&line, "without")) {
+    } else if (consume(&line, "without")) {
         assert_uint_in_range(rule_by_name(line), 0, RULE_COUNT - 1);
         node = before;
         config.broken = rule_break(config.broken, rule_by_name(line));
@@ -399,7 +405,7 @@ static inline void step(const char *line, struct text *out) {
         apply(last, out);
         config.broken = (struct rule_set){ 0 };
     } else if (node_of(line) != NODE_NONE) {
-        given(line);
+        set_state(line);
     } else {
         before = node;
         text_copy(last, sizeof last, line);

@@ -36,14 +36,14 @@ AFTER_EACH_TEST {
 static inline enum err load_rules(const char *rules) {
     log_reader_close(reader);
     reader = log_reader_open();
-    return log_reader_rules(reader, "rules/mine.logs", rules, strlen(rules), &info);
+    return log_reader_add_rules(reader, "rules/mine.logs", rules, strlen(rules), &info);
 }
 
 /* Its file was last written on 6 March 2024. */
 static inline void begin_log(void) {
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     input = log_input_open(reader, "a.log");
-    input->written_us = MARCH_5_US + US_PER_DAY;
+    input->modified_us = MARCH_5_US + US_PER_DAY;
 }
 
 static inline void feed(const char *text) {
@@ -66,12 +66,12 @@ static inline const char *totals(const struct facts *facts) {
     static char bytes[100];
     return text_format(bytes, sizeof bytes, "%d logs, %d lines, %d damaged, %d without a stamp",
                        (int)facts->log_count, (int)facts->lines, (int)facts->damaged,
-                       (int)facts->unstamped);
+                       (int)facts->lines_without_time);
 }
 
 static inline const char *date_of(int64_t us) {
     static char bytes[40];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     calendar_add_date(&out, us, DATE_WITH_YEAR);
     text_add_char(&out, ' ');
     calendar_add_time(&out, us, 3);

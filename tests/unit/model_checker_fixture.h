@@ -37,10 +37,10 @@ static inline struct explore_config config_for(struct setup setup) {
                                      .term_spread = EXPLORE_TERMS_MAX,
                                      .channel = 2,
                                      .ticks = { .hop = setup.hop },
-                                     .drift = setup.drift,
-                                     .any = setup.any,
-                                     .between_ticks = setup.between_ticks,
-                                     .liveness = setup.liveness,
+                                     .has_drift = setup.drift,
+                                     .has_arbitrary_start = setup.any,
+                                     .faults_between_ticks = setup.between_ticks,
+                                     .checks_liveness = setup.liveness,
                                      .reductions = setup.full ? 1 << REDUCE_TERMS : REDUCE_ALL,
                                      .properties = UINT32_MAX };
     memcpy(config.bound, setup.bound, sizeof config.bound);
@@ -48,7 +48,7 @@ static inline struct explore_config config_for(struct setup setup) {
         const uint8_t count = (uint8_t)next_number(&line);
         const char *word = next_word(&line);
         int kind = 0;
-        while (!text_starts(word, fault_words[kind]))
+        while (!text_starts_with(word, fault_words[kind]))
             REQUIRE(++kind < BOUND_COUNT);
         config.bound[kind] = count;
     }

@@ -65,10 +65,10 @@ static inline enum message_kind message_by_word(const char *word) {
 
 /* A ring A B C ..., with the timers that follow from the wanted ones. */
 static inline struct elect_config config_of(uint8_t nodes, enum quorum_policy policy,
-                                            struct timers wanted) {
+                                            struct timers requested) {
     struct elect_config config = { .policy = policy };
-    wanted.drift_ppm = DRIFT_PPM_DEFAULT;
-    config.timers = timers_derive(nodes, policy, &wanted);
-    elect_ring(&config, (const uint8_t[]){ 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 }, nodes);
+    requested.drift_ppm = DRIFT_PPM_DEFAULT;
+    config.timers = timers_derive(nodes, policy, &requested);
+    elect_set_ring(&config, (const uint8_t[]){ 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 }, nodes);
     return config;
 }

@@ -11,13 +11,13 @@
 
 static inline void print_line(const struct scenario_line *line, struct text *out) {
     const bool needs_none = line->statement.kind >= STATEMENT_SAY;
-    if (!needs_none || !line->relative || line->time.amount != 0) {
-        if (line->relative)
+    if (!needs_none || !line->is_relative || line->time.amount != 0) {
+        if (line->is_relative)
             text_add_char(out, '+');
-        text_add(out, short_counted(line->time).data);
+        text_add(out, short_symbolic_duration(line->time).data);
         text_add_char(out, ' ');
     }
-    text_add(out, line->built_in ? "built-in " : "");
+    text_add(out, line->is_built_in_only ? "built-in " : "");
     statement_print(&line->statement, out);
     text_add_char(out, '\n');
 }
@@ -26,14 +26,14 @@ static inline void scenario_print(const struct scenario *self, struct text *out)
     settings_print(&self->header, out);
     if (self->needs_line > 0)
         text_addf(out, "needs %s\n", self->needs);
-    if (self->suits[0] != '\0')
-        text_addf(out, "suits %s\n", self->suits);
+    if (self->intended_for[0] != '\0')
+        text_addf(out, "suits %s\n", self->intended_for);
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
         /* an empty line is what parts two pages */
-        const bool says = i > 0 && line[-1].statement.kind == STATEMENT_SAY &&
-                          line->statement.kind == STATEMENT_SAY;
-        if (says && scenario_page_lines(&line[-1], 2, 0) == 1)
+        const bool is_say = i > 0 && line[-1].statement.kind == STATEMENT_SAY &&
+                            line->statement.kind == STATEMENT_SAY;
+        if (is_say && scenario_page_lines(&line[-1], 2, 0) == 1)
             text_add_char(out, '\n');
         print_line(line, out);
     }

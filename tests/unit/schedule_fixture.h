@@ -1,16 +1,16 @@
-/* Makes the faults of a schedule by hand: aimed(MOMENT_SETTLED, "kill", TARGET_LEADER). */
+/* Makes the faults of a schedule by hand: fault_at(TRIGGER_STABLE, "kill", TARGET_LEADER). */
 #pragma once
 
 #include "harness/random_faults/schedule.h"
 #include "systems/subject/subjects.h"
 
 /* It comes after 0.5 P and lasts for 2 P.  Its link is that from B to C. */
-static inline struct aimed_fault aimed(enum fault_moment moment, const char *name,
-                                       enum fault_target target) {
-    return (struct aimed_fault){ .form = fault_form_named(&subject_system, name),
-                                 .target = target,
-                                 .link = { 1, 2 },
-                                 .moment = moment,
-                                 .delay_tenths = 5,
-                                 .length_tenths = 20 };
+static inline struct scheduled_fault fault_at(enum fault_trigger trigger, const char *name,
+                                              enum fault_target target) {
+    return (struct scheduled_fault){ .definition = fault_template_by_name(&subject_system, name),
+                                     .target = target,
+                                     .link = { 1, 2 },
+                                     .trigger = trigger,
+                                     .delay_tenths = 5,
+                                     .length_tenths = 20 };
 }

@@ -4,7 +4,7 @@
  *
  *     ring_of(3, QUORUM_ACTIVE);
  *     show("stop membership");
- *     PLAY("60 kill A\n"
+ *     EXPECT_TRACE("60 kill A\n"
  *          "60 A stops\n"
  *          "60 list 2 BC\n"
  *          "1000\n");
@@ -32,8 +32,8 @@
 #include "unit/notation.h"
 
 static struct sim sim;
-static struct state seen;   /* what the events add up to */
-static struct text *played; /* the story so far, while one is played */
+static struct state seen;         /* what the events add up to */
+static struct text *actual_trace; /* the story so far, while one is played */
 static char shown_kinds[200];
 /* For a test to set; it is called before `seen` changes. */
 static void (*on_event)(const struct event *event);
@@ -45,7 +45,7 @@ static inline void show_message(struct text *out, const struct event *event) {
     if (sends && event->copy_of != 0)
         text_addf(out, ", copy %d", (int)event->copy_of);
     if (event->kind == EVENT_DROP)
-        text_addf(out, ", reason %s", drop_table[event->reason].name);
+        text_addf(out, ", reason %s", drop_table[event->drop_reason].name);
 }
 
 static inline void show_event(struct text *out, const struct event *event) {
@@ -71,7 +71,7 @@ static inline void show_event(struct text *out, const struct event *event) {
         return;
     case EVENT_ROLE:
         text_addf(out, " %s in term %u", role_names[event->role], event->term);
-        if (event->why == WHY_LEASE_ENDED)
+        if (event->reason == REASON_LEASE_EXPIRED)
             text_add(out, ": its lease is over");
         return;
     case EVENT_VOTE:
@@ -81,7 +81,7 @@ static inline void show_event(struct text *out, const struct event *event) {
     case EVENT_LEASE:
         text_addf(out, " term %u by %s until %s", event->term, letters(event->votes).data,
                   ms_of(event->lease_until_us).data);
-        if (sim.ring.config.policy == QUORUM_ACTIVE)
+        if (sim.network.config.policy == QUORUM_ACTIVE)
             text_addf(out, ", list %u", event->membership_version);
         return;
     case EVENT_FOLLOW:
@@ -121,16 +121,16 @@ static inline void put_event(struct event_sink *self, const struct event *event)
     assert_true(event->t_us >= seen.now_us);
     if (on_event != NULL)
         on_event(event);
-    state_event(&seen, event);
-    if (played == NULL)
+    state_apply_event(&seen, event);
+    if (actual_trace == NULL)
         return;
     const char *word = text_temp(" %s ", event_name(event));
     const bool is_shown = shown_kinds[0] == '\0' || strstr(text_temp(" %s ", shown_kinds), word);
     if (!is_shown && event->kind != EVENT_COMMAND)
         return;
-    text_addf(played, "%s ", ms_of(event->t_us).data);
-    show_event(played, event);
-    text_add(played, "\n");
+    text_addf(actual_trace, "%s ", ms_of(event->t_us).data);
+    show_event(actual_trace, event);
+    text_add(actual_trace, "\n");
 }
 static struct event_sink sink = { put_event };
 
@@ -144,7 +144,7 @@ static inline void prepare(struct elect_config config, uint64_t seed) {
     memset(&sim, 0x5a, sizeof sim); /* nothing of before may show */
     sim_init(&sim, &config, seed);
     state_init(&seen, &(struct trace_header){ .subject = &subject_builtin, .elect = config });
-    played = NULL;
+    actual_trace = NULL;
     on_event = NULL;
     show("");
 }
@@ -160,49 +160,49 @@ static inline void run_until(int64_t until_us) {
 }
 
 static inline void run_for(int64_t us) {
-    run_until(sim.ring.now_us + us);
+    run_until(sim.network.now_us + us);
 }
 
 static inline void command(const char *text) {
     struct command parsed;
-    if (!command_parse(text, sim.ring.config.nodes, &parsed))
+    if (!command_parse(text, sim.network.config.nodes, &parsed))
         fail_msg("what is `%s`?", text);
     sim_command(&sim, &parsed, &sink);
 }
 
-static inline void play(const char *expected, const char *file, int line) {
+static inline void expect_trace(const char *expected, const char *file, int line) {
     static char buffer[8000];
     static struct text actual;
-    actual = text_in(buffer, sizeof buffer);
-    played = &actual;
+    actual = text_init(buffer, sizeof buffer);
+    actual_trace = &actual;
     for (const char *at = expected; *at != '\0'; at += strcspn(at, "\n") + 1) {
         char *rest = text_temp("%.*s", (int)strcspn(at, "\n"), at);
         const int64_t t_us = next_time(&rest);
         struct command parsed;
         if (*rest == '\0') {
             run_until(t_us);
-            text_addf(played, "%s\n", ms_of(t_us).data);
-        } else if (command_parse(rest, sim.ring.config.nodes, &parsed)) {
+            text_addf(actual_trace, "%s\n", ms_of(t_us).data);
+        } else if (command_parse(rest, sim.network.config.nodes, &parsed)) {
             run_until(t_us);
             command(rest);
         }
     }
-    played = NULL;
+    actual_trace = NULL;
     if (!compare_text("the trace", buffer, expected, file, line))
         fail();
 }
-#define PLAY(expected) play(expected, __FILE__, __LINE__)
+#define EXPECT_TRACE(expected) expect_trace(expected, __FILE__, __LINE__)
 
 /* ---- what the nodes themselves know, whatever their events say ---- */
 
 static inline bool leads(uint8_t node) {
-    return ring_runs(&sim.ring, node) &&
-           elect_leads(&sim.ring.node[node].elect, ring_local_us(&sim.ring, node));
+    return network_is_running(&sim.network, node) &&
+           elect_is_leader(&sim.network.node[node].elect, network_local_us(&sim.network, node));
 }
 
 /* The first that leads, or NODE_NONE. */
 static inline uint8_t leader(void) {
-    for (uint8_t node = 0; node < sim.ring.config.nodes; node++) {
+    for (uint8_t node = 0; node < sim.network.config.nodes; node++) {
         if (leads(node))
             return node;
     }
@@ -212,11 +212,11 @@ static inline uint8_t leader(void) {
 /* The leader, if every running node follows it. */
 static inline uint8_t agreed(void) {
     const uint8_t first = leader();
-    for (uint8_t node = 0; node < sim.ring.config.nodes && first != NODE_NONE; node++) {
-        const int64_t now_us = ring_local_us(&sim.ring, node);
-        if (!ring_runs(&sim.ring, node))
+    for (uint8_t node = 0; node < sim.network.config.nodes && first != NODE_NONE; node++) {
+        const int64_t now_us = network_local_us(&sim.network, node);
+        if (!network_is_running(&sim.network, node))
             continue;
-        if (!elect_acknowledges(&sim.ring.node[node].elect, first, now_us))
+        if (!elect_accepts_leader(&sim.network.node[node].elect, first, now_us))
             return NODE_NONE;
     }
     return first;

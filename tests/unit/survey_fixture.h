@@ -13,7 +13,7 @@
 static struct results results;
 static struct survey_row row;
 static struct monitor monitor;
-static int told_exit;
+static int printed_exit;
 
 static inline void begin_results(void) {
     results_free(&results);
@@ -25,22 +25,22 @@ static inline void begin_results(void) {
 
 static inline struct entry *add_entry(const char *name) {
     static struct campaign_run run;
-    run = (struct campaign_run){ .place.position = results.count, .own = &row };
-    run.spec = (struct run_spec){ .header = monitor.header, .wants_account = true };
+    run = (struct campaign_run){ .order.position = results.count, .private_data = &row };
+    run.spec = (struct run_spec){ .header = monitor.header, .collects_details = true };
     text_copy(run.name, sizeof run.name, name);
     text_copy(run.spec.header.scenario, sizeof run.spec.header.scenario, name);
 
-    run_result_of_monitor(&monitor, monitor.state.now_us, &run.result);
-    survey_entry_plan(&results, &monitor.header, row.plan.fault);
+    run_result_from_monitor(&monitor, monitor.state.now_us, &run.result);
+    survey_entry_widen_table(&results, &monitor.header, row.plan.fault);
     return survey_entry_add(&results, &run);
 }
 
 /* Returns the whole output, which is valid until the next call, and empties the results. */
-static inline const char *told(enum results_format format, enum audience audience) {
+static inline const char *printed(enum results_format format, enum audience audience) {
     static char output[32000];
     const struct reporter_request request = { fmemopen(output, sizeof output, "w"), format,
                                               .audience = audience };
-    told_exit = reporter_retell(&results, &request);
+    printed_exit = reporter_print_loaded(&results, &request);
 
     assert_int_equal(fclose(request.out), 0);
     return output;

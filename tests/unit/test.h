@@ -5,7 +5,7 @@
  *     }
  *
  *     TEST(a_square_is_never_negative) {
- *         STORY(square, "3  => 9\n"
+ *         SCRIPT(square, "3  => 9\n"
  *                       "-3 => 9\n");
  *     }
  */
@@ -33,7 +33,7 @@
 #define assert_uint_in_range assert_in_range
 #endif
 
-enum { TESTS_MAX = 100, STORY_LINE_BYTES = 4000 };
+enum { TESTS_MAX = 100, SCRIPT_LINE_BYTES = 4000 };
 
 static struct CMUnitTest all_tests[TESTS_MAX];
 static size_t test_count;
@@ -46,14 +46,14 @@ static int tear_down_test(void **state) {
 }
 
 /* Its name is a claim. */
-#define TEST(claim)                                                                                \
-    static void claim(void **state);                                                               \
-    __attribute__((constructor(1000 + __LINE__))) static void register_##claim(void) {             \
+#define TEST(test_name)                                                                            \
+    static void test_name(void **state);                                                           \
+    __attribute__((constructor(1000 + __LINE__))) static void register_##test_name(void) {         \
         REQUIRE(test_count < TESTS_MAX);                                                           \
         all_tests[test_count++] =                                                                  \
-            (struct CMUnitTest)cmocka_unit_test_teardown(claim, tear_down_test);                   \
+            (struct CMUnitTest)cmocka_unit_test_teardown(test_name, tear_down_test);               \
     }                                                                                              \
-    static void claim(void **state)
+    static void test_name(void **state)
 
 /* The block that follows runs after each test of the file, also after one that failed. */
 #define AFTER_EACH_TEST                                                                            \
@@ -70,7 +70,7 @@ static int tear_down_test(void **state) {
 
 /* In what is expected, [...] matches any text. */
 static inline bool text_matches(const char *actual, const char *expected) {
-    for (; !text_starts(expected, "[...]"); actual++, expected++) {
+    for (; !text_starts_with(expected, "[...]"); actual++, expected++) {
         if (*actual != *expected)
             return false;
         if (*actual == '\0')
@@ -96,14 +96,14 @@ static inline bool compare_text(const char *input, const char *actual, const cha
 
 /* Each line of a story is `INPUT => OUTPUT`, or only an input if it has no output.  step() gets the
  * input, without the blanks before the arrow, and must write just that output. */
-static inline void play_story(void (*step)(const char *input, struct text *out), const char *story,
-                              const char *file, int line) {
+static inline void run_script_lines(void (*step)(const char *input, struct text *out),
+                                    const char *script, const char *file, int line) {
     bool good = true;
-    for (int number = 1; *story != '\0'; number++) {
-        struct text input = text_local(STORY_LINE_BYTES), actual = text_local(STORY_LINE_BYTES);
-        text_add_n(&input, story, strcspn(story, "\n"));
-        assert_false(input.cut);
-        story += input.length + (story[input.length] == '\n');
+    for (int number = 1; *script != '\0'; number++) {
+        struct text input = text_local(SCRIPT_LINE_BYTES), actual = text_local(SCRIPT_LINE_BYTES);
+        text_add_n(&input, script, strcspn(script, "\n"));
+        assert_false(input.truncated);
+        script += input.length + (script[input.length] == '\n');
 
         char *arrow = strstr(input.data, " =>");
         const char *expected = arrow == NULL ? "" : arrow + (arrow[3] == ' ' ? 4 : 3);
@@ -119,30 +119,30 @@ static inline void play_story(void (*step)(const char *input, struct text *out),
     if (!good)
         _fail(file, line);
 }
-#define STORY(step, story) play_story(step, story, __FILE__, __LINE__)
+#define SCRIPT(step, script) run_script_lines(step, script, __FILE__, __LINE__)
 
 /* `make test ALL=1` */
-static inline bool tries_all(void) {
+static inline bool runs_all_cases(void) {
     const char *all = getenv("ALL");
     return all != NULL && all[0] != '\0';
 }
 
 /* For a test that tries random cases: a part of them, unless ALL=1. */
-static inline int unless_all(int part, int all) {
-    return tries_all() ? all : part;
+static inline int case_count(int part, int all) {
+    return runs_all_cases() ? all : part;
 }
 
 /* For a step(): takes these words from the beginning of *line, and the blanks after them. */
-static inline bool take(const char **line, const char *words) {
-    const size_t length = strlen(words);
-    if (!text_starts(*line, words) || strchr(" ", (*line)[length]) == NULL)
+static inline bool consume(const char **line, const char *prefix) {
+    const size_t length = strlen(prefix);
+    if (!text_starts_with(*line, prefix) || strchr(" ", (*line)[length]) == NULL)
         return false;
     *line += length + strspn(*line + length, " ");
     return true;
 }
 
 /* The same for a duration such as 200ms, a number, and a node. */
-static inline bool take_duration(const char **line, int64_t *out_us) {
+static inline bool consume_duration(const char **line, int64_t *out_us) {
     const size_t length = strcspn(*line, " ");
     if (!text_parse_duration(*line, length, out_us))
         return false;
@@ -150,7 +150,7 @@ static inline bool take_duration(const char **line, int64_t *out_us) {
     return true;
 }
 
-static inline int64_t take_number(const char **line) {
+static inline int64_t consume_number(const char **line) {
     char *end;
     const int64_t number = strtoll(*line, &end, 10);
     assert_ptr_not_equal(end, *line);
@@ -158,9 +158,9 @@ static inline int64_t take_number(const char **line) {
     return number;
 }
 
-static inline uint8_t take_node(const char **line) {
+static inline uint8_t consume_node(const char **line) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (take(line, node_name(node)))
+        if (consume(line, node_name(node)))
             return node;
     }
     return NODE_NONE;

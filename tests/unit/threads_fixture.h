@@ -34,7 +34,7 @@ static struct state ring;
 static struct event event;                          /* the last one */
 static unsigned counts[EVENT_COUNT][NODES_MAX + 1]; /* by node; [NODES_MAX] is the sum */
 static unsigned drops[DROP_COUNT];
-static int64_t left_out_us; /* in all, also for a machine that stalled */
+static int64_t skipped_us; /* in all, also for a machine that stalled */
 #define TOTAL(kind) counts[kind][NODES_MAX]
 
 static inline void watch(const struct trace_header *header) {
@@ -42,27 +42,27 @@ static inline void watch(const struct trace_header *header) {
     event = (struct event){ 0 };
     memset(counts, 0, sizeof counts);
     memset(drops, 0, sizeof drops);
-    left_out_us = 0;
+    skipped_us = 0;
 }
 
 static inline struct trace_header header_of(uint8_t nodes, enum quorum_policy policy,
-                                            struct timers wanted) {
+                                            struct timers requested) {
     struct trace_header header = { .subject = &subject_builtin,
                                    .engine = ENGINE_THREADS,
                                    .seed = 42 };
     for (uint8_t i = 0; i < nodes; i++)
         header.ring[i] = i;
-    elect_ring(&header.elect, header.ring, nodes);
+    elect_set_ring(&header.elect, header.ring, nodes);
     header.elect.policy = policy;
-    wanted.drift_ppm = DRIFT_PPM_DEFAULT;
-    header.elect.timers = timers_derive(nodes, policy, &wanted);
+    requested.drift_ppm = DRIFT_PPM_DEFAULT;
+    header.elect.timers = timers_derive(nodes, policy, &requested);
     return header;
 }
 
 static inline void start_with(struct trace_header header) {
-    struct err_info why;
+    struct err_info reason;
     watch(&header);
-    assert_int_equal(threads_open(&header, &cluster, &why), ERR_NONE);
+    assert_int_equal(threads_open(&header, &cluster, &reason), ERR_NONE);
 }
 
 static inline void start(uint8_t nodes) {
@@ -72,7 +72,7 @@ static inline void start(uint8_t nodes) {
 /* "A start", "B send ping", "A error TEXT", "kill B"; it lasts until the next call. */
 static inline const char *last_event(void) {
     static char bytes[400];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     const enum event_kind kind = event.kind;
     if (kind == EVENT_COMMAND) {
         command_print(&event.command, &out);
@@ -95,26 +95,26 @@ static inline const char *last_event(void) {
 /* Takes the next event before that time.  False: there is none, or the cluster has stopped. */
 static inline bool next_before(int64_t until_us) {
     const int64_t deadline_ns = sys_real_ns() + SILENCE_NS;
-    enum engine_answer answer;
+    enum engine_status status;
     struct event taken;
-    while ((answer = cluster_take(cluster, until_us, &taken)) == ENGINE_IDLE) {
+    while ((status = cluster_next_event(cluster, until_us, &taken)) == ENGINE_IDLE) {
         if (sys_real_ns() > deadline_ns)
             fail_msg("nothing happens after %s", last_event());
         (void)cluster_wait(cluster, until_us);
     }
-    if (answer != ENGINE_EVENT)
+    if (status != ENGINE_EVENT)
         return false;
 
     assert_true(taken.t_us >= event.t_us);
     event = taken;
-    state_event(&ring, &event);
+    state_apply_event(&ring, &event);
     TOTAL(event.kind)++;
     if (event.node < NODES_MAX)
         counts[event.kind][event.node]++;
     if (event.kind == EVENT_DROP)
-        drops[event.reason]++;
+        drops[event.drop_reason]++;
     if (event.kind == EVENT_CLOCK)
-        left_out_us += event.left_out_us;
+        skipped_us += event.skipped_us;
     return true;
 }
 
@@ -156,7 +156,7 @@ static inline uint8_t leader(void) {
 }
 
 static inline bool all_agree(void) {
-    return state_agreed(&ring, set_all(ring.elect.nodes), event.t_us) != NODE_NONE;
+    return state_agreed_leader(&ring, set_all(ring.elect.nodes), event.t_us) != NODE_NONE;
 }
 
 static inline void sleep_ms(int64_t ms) {
@@ -175,8 +175,8 @@ static inline void finish(void) {
         return;
     cluster_stop(cluster);
     run_to(TIME_NEVER);
-    const enum err err = cluster->ring->err;
-    const uint64_t events = cluster->ring->events + TOTAL(EVENT_CLOCK);
+    const enum err err = cluster->network->err;
+    const uint64_t events = cluster->network->events + TOTAL(EVENT_CLOCK);
     close_cluster();
     assert_int_equal(err, ERR_NONE);
     assert_int_equal(ring.events, events);

@@ -76,8 +76,8 @@ static inline struct event blank_event(enum event_kind kind, uint8_t node) {
 }
 
 static inline struct event blank_system_event(enum system_event_kind kind, uint8_t node) {
-    struct event event = blank_event(EVENT_OWN, node);
-    event.own_info = &system_events[kind];
+    struct event event = blank_event(EVENT_CUSTOM, node);
+    event.custom_info = &system_events[kind];
     return event;
 }
 
@@ -125,8 +125,8 @@ static inline void read_details(char *line, struct event *event, int64_t *vote_u
             text_copy(event->message_type, EVENT_WORD_BYTES, next_word(&line));
         else if (text_equal(word, "reason")) {
             word = next_word(&line);
-            while (!text_equal(word, drop_table[event->reason].name))
-                event->reason++;
+            while (!text_equal(word, drop_table[event->drop_reason].name))
+                event->drop_reason++;
         } else if (text_equal(word, "saying")) {
             text_copy(event->explanation, sizeof event->explanation, line);
             return;
@@ -136,13 +136,14 @@ static inline void read_details(char *line, struct event *event, int64_t *vote_u
 }
 
 static inline void put_role(struct event event, const char *role) {
-    static const enum reason usual[] = { WHY_LEASE_ENDED, WHY_PRE_VOTE_WON, WHY_QUORUM_VOTED };
+    static const enum reason usual[] = { REASON_LEASE_EXPIRED, REASON_PRE_VOTE_WON,
+                                         REASON_QUORUM_VOTED };
     event.kind = EVENT_ROLE;
     event.role = text_equal(role, "elected") ? ROLE_CANDIDATE : role_by_name(role);
     if (trace_reports_roles())
         text_copy(event.role_name, sizeof event.role_name, role);
-    else if (event.why != WHY_RESIGNED)
-        event.why = usual[event.role];
+    else if (event.reason != REASON_RESIGNED)
+        event.reason = usual[event.role];
     trace.put(&event);
 }
 
@@ -225,9 +226,9 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
     event.membership_version = trace.version;
     event.revived = event.kind == EVENT_START && trace.now_us > 0;
     event.accepted = is_verb(verb, "passes");
-    event.ended = event.kind == EVENT_ERROR;
+    event.has_exited = event.kind == EVENT_ERROR;
     if (is_verb(verb, "resigns"))
-        event.why = WHY_RESIGNED;
+        event.reason = REASON_RESIGNED;
 
     *vote_until_us = TIME_PAST;
     read_details(text_temp("%s", details), &event, vote_until_us);
@@ -250,7 +251,7 @@ static inline struct event event_of(uint8_t node, const char *verb, const char *
 }
 
 /* Takes the time from the beginning of a line, if it has one. */
-static inline const char *take_time(const char *line) {
+static inline const char *consume_time(const char *line) {
     char *end;
     const double ms = strtod(line, &end);
     if (end != line)
@@ -267,8 +268,8 @@ static inline void put_line(const char *text) {
         return;
     }
     char *line = text_temp("%s", text);
-    const char *who = next_word(&line);
-    if (text_equal(who, "list")) {
+    const char *node_word = next_word(&line);
+    if (text_equal(node_word, "list")) {
         event = blank_event(EVENT_MEMBERSHIP, NODE_NONE);
         event.membership_version = trace.version = next_number(&line);
         event.members = nodes_of(next_word(&line));
@@ -276,12 +277,12 @@ static inline void put_line(const char *text) {
         trace.put(&event);
         return;
     }
-    if (*who != '\0' && node_of(who) == NODE_NONE)
+    if (*node_word != '\0' && node_of(node_word) == NODE_NONE)
         fail_msg("what is `%s`?", text);
     const char *verb = next_word(&line);
     const char *role = text_equal(verb, "is") ? next_word(&line) : "follower";
-    for (; *who != '\0'; who++) {
-        event = event_of((uint8_t)(*who - 'A'), verb, line, &vote_until_us);
+    for (; *node_word != '\0'; node_word++) {
+        event = event_of((uint8_t)(*node_word - 'A'), verb, line, &vote_until_us);
         if (is_verb(verb, "wins"))
             put_votes(&event, vote_until_us);
         if (is_verb(verb, "wins") || is_verb(verb, "leads"))

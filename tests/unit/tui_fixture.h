@@ -67,14 +67,14 @@ static inline bool shows(const char *text) {
 #define EXPECT_ON_SCREEN(text) EXPECT_TEXT(screen(), "[...]" text "[...]")
 
 /* Lets at least so much real time pass, in frames. */
-static inline void pass(int64_t us) {
+static inline void advance(int64_t us) {
     enum { STEP_US = 10000 };
     for (int64_t done_us = 0; done_us <= us; done_us += STEP_US) {
-        clock_pass(STEP_US);
+        clock_advance(STEP_US);
         d.real_us = clock_now_us();
-        intake_events(&d);
-        past_play(&d);
-        pending_continue(&d);
+        ingest_events(&d);
+        playback_advance(&d);
+        pending_update(&d);
     }
 }
 
@@ -84,13 +84,13 @@ static inline void open_ring(const char *settings) {
     struct statement_error error;
     struct settings none;
     struct trace_header header;
-    static const struct tui_options options = { .recorded = true };
+    static const struct tui_options options = { .is_replay = true };
     static struct next_run next;
     close_ring();
-    next = (struct next_run){ .given = &options, .options = options, .number = 1 };
+    next = (struct next_run){ .command_line = &options, .options = options, .number = 1 };
     char text[200];
     snprintf(text, sizeof text, "engine sim\nseed 7\nhop 40ms\n%s", settings);
-    clock_still();
+    clock_set_manual();
     settings_init(&none);
     assert_int_equal(scenario_parse(text, strlen(text), "", &scenario, &error, 1), 0);
     assert_true(setup_header(&none, &scenario, NULL, &header, &(struct diagnostics){ 0 }));
@@ -101,13 +101,13 @@ static inline void open_ring(const char *settings) {
     assert_true(loop_open(&d, &session, &next));
     ring_is_open = true;
     draw_at(30, 100);
-    pass(0);
+    advance(0);
 }
 
 static inline void open_with_leader(const char *settings) {
     open_ring(settings);
     while (state_leader(d.view->state, d.now_us) == NODE_NONE)
-        pass(0);
+        advance(0);
 }
 
 static inline void press(int code) {

@@ -25,7 +25,7 @@ enum date_style { DATE_WITHOUT_YEAR, DATE_WITH_YEAR };
 /* Adds "Dec 23" or "2026-12-23". */
 void calendar_add_date(struct text *out, int64_t us, enum date_style style);
 /* "22:03:11" with 0 to 6 decimals, rounded down. */
-void calendar_add_time(struct text *out, int64_t us, int digits);
+void calendar_add_time(struct text *out, int64_t us, int decimals);
 
 /* Adds a zone, given in seconds east of UTC: "UTC", "+01:00". */
 void calendar_add_zone(struct text *out, int32_t zone_s);

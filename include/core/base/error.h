@@ -4,7 +4,7 @@
 #include "core/base/text.h"
 
 #define EXIT_CODES(X)                                                                              \
-    X(EXIT_HOLDS, 0, "all checks passed")                                                          \
+    X(EXIT_PASS, 0, "all checks passed")                                                           \
     X(EXIT_VIOLATED, 1, "a property was violated or an expectation failed")                        \
     X(EXIT_USAGE, 2, "bad usage or a bad scenario or trace; nothing was checked")                  \
     X(EXIT_INCONCLUSIVE, 3,                                                                        \
@@ -20,11 +20,11 @@ enum exit_code {
 enum { EXIT_SIGNAL_BASE = 128 }; /* ended by signal n: 128 + n */
 
 #define ERRS(X)                                                                                    \
-    X(ERR_NONE, EXIT_HOLDS, "no error")                                                            \
+    X(ERR_NONE, EXIT_PASS, "no error")                                                             \
     X(ERR_USAGE, EXIT_USAGE, "bad usage")                                                          \
     X(ERR_TRACE, EXIT_USAGE, "bad trace")                                                          \
-    X(ERR_NO_START, EXIT_USAGE, "the nodes have not started")                                      \
-    X(ERR_CUT_SHORT, EXIT_INCONCLUSIVE, "the trace was cut short")                                 \
+    X(ERR_START_FAILED, EXIT_USAGE, "the nodes have not started")                                  \
+    X(ERR_TRUNCATED, EXIT_INCONCLUSIVE, "the trace was cut short")                                 \
     X(ERR_BUDGET, EXIT_INCONCLUSIVE, "budget exhausted")                                           \
     X(ERR_BUSY, EXIT_INCONCLUSIVE, "the machine is too busy")                                      \
     X(ERR_NO_FD, EXIT_ENVIRONMENT, "no file descriptors left")                                     \
@@ -34,7 +34,7 @@ enum { EXIT_SIGNAL_BASE = 128 }; /* ended by signal n: 128 + n */
     X(ERR_UNSUPPORTED, EXIT_ENVIRONMENT, "this machine cannot run such nodes")                     \
     X(ERR_READ, EXIT_ENVIRONMENT, "cannot read")                                                   \
     X(ERR_WRITE, EXIT_ENVIRONMENT, "cannot write")                                                 \
-    X(ERR_PIPE_CLOSED, EXIT_HOLDS, "the reader of our output went away")
+    X(ERR_PIPE_CLOSED, EXIT_PASS, "the reader of our output went away")
 
 enum err {
 #define X(symbol, code, help) symbol,
@@ -49,10 +49,9 @@ struct err_info {
 };
 
 /* Sets the text of a struct err_info, as printf would. */
-#define err_info_describe(self, ...)                                                               \
-    ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
+#define err_info_set(self, ...) ((void)text_format((self)->text, sizeof(self)->text, __VA_ARGS__))
 /* Describes an error and yields it: return err_describe(info, ERR_WRITE, "cannot write"); */
-#define err_describe(self, err, ...) (err_info_describe(self, __VA_ARGS__), (err))
+#define err_describe(self, err, ...) (err_info_set(self, __VA_ARGS__), (err))
 
 /* A few words for the error, in static storage. */
 const char *err_text(enum err err);

@@ -5,5 +5,5 @@
 
 /* The value of a macro as a string literal, so that a help text can name the number that the code
  * uses.  It must be a macro: of an enumerator this gives the name. */
-#define TEXT_OF(macro) TEXT_OF_TOKENS(macro)
-#define TEXT_OF_TOKENS(tokens) #tokens
+#define STRINGIFY(macro) STRINGIFY_TOKENS(macro)
+#define STRINGIFY_TOKENS(tokens) #tokens

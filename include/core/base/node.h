@@ -61,11 +61,11 @@ static inline struct node_set set_without(struct node_set set, uint8_t node) {
     return (struct node_set){ (uint16_t)(set.bits & ~(1u << node)) };
 }
 /* The nodes that are in both sets. */
-static inline struct node_set set_and(struct node_set a, struct node_set b) {
+static inline struct node_set set_intersect(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits & b.bits) };
 }
 /* The nodes that are in either set. */
-static inline struct node_set set_or(struct node_set a, struct node_set b) {
+static inline struct node_set set_union(struct node_set a, struct node_set b) {
     return (struct node_set){ (uint16_t)(a.bits | b.bits) };
 }
 /* The nodes of `a` that are not in `b`. */

@@ -7,19 +7,19 @@
 #include "core/base/node.h"
 #include "core/trace/event.h"
 
-enum { FLYING_MAX = 8192 }; /* more than all pipes and inboxes of ten nodes hold */
+enum { IN_FLIGHT_MAX = 8192 }; /* more than all pipes and inboxes of ten nodes hold */
 
-struct judge_channel {
+struct channel_checker {
     uint64_t last_id;                              /* ids rise in the order of sending */
     uint64_t last_delivered[NODES_MAX][NODES_MAX]; /* [from][to], without reordered messages */
-    uint32_t flying_count, ended_count;
-    struct flying {
+    uint32_t in_flight_count, ended_count;
+    struct in_flight_message {
         uint64_t id;
         uint32_t generation; /* of its link when it was sent */
         uint8_t from, to;
         bool reordered;
-        bool ended;       /* the slot is not freed yet */
-    } flying[FLYING_MAX]; /* [0, flying_count + ended_count), sorted by id */
+        bool ended;             /* the slot is not freed yet */
+    } in_flight[IN_FLIGHT_MAX]; /* [0, in_flight_count + ended_count), sorted by id */
 };
 
 struct monitor;
@@ -27,10 +27,10 @@ struct monitor;
 /* The monitor calls the following.  They add the violations that they find to monitor->found. */
 
 /* Judges an event against the state as it was before the event. */
-void judge_common_before(struct monitor *monitor, const struct event *event);
+void common_checker_before(struct monitor *monitor, const struct event *event);
 /* Checks the deadlines up to now_us, against the state as it has been since the last event.
  * Outages count once the cluster has started. */
-void judge_common_time(struct monitor *monitor, int64_t now_us);
-/* Returns until when the run must go on to decide an outage that had begun by asked_us;
+void common_checker_time(struct monitor *monitor, int64_t now_us);
+/* Returns until when the run must go on to decide an outage that had begun by planned_end_us;
  * TIME_PAST if it need not go on. */
-int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us);
+int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);

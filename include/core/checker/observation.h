@@ -5,7 +5,7 @@
  *   - 2P after a fault: one P for the nodes to notice it, and one for the consequences;
  *   - P after a repair;
  *   - P after the cluster has reacted, because its real timeouts may be longer than P.
- * A reaction is awaited for at most state.patience_us after the last fault or repair.
+ * A reaction is awaited for at most state.wait_timeout_us after the last fault or repair.
  */
 #pragma once
 

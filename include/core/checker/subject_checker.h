@@ -2,7 +2,7 @@
  *
  * The monitor itself checks S7 (channel) and O1 (downtime limit), and leaves the other properties
  * to these functions.  They add violations to monitor->found, and may keep data in monitor->own.  A
- * subject that only adds a property needs no such table: see subject.own_properties.
+ * subject that only adds a property needs no such table: see subject.custom_properties.
  */
 #pragma once
 
@@ -20,7 +20,7 @@
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
 
-struct subject_judge {
+struct subject_checker {
     /* ---- during the run ---- */
 
     /* Is called once the monitor is set up. */
@@ -38,22 +38,23 @@ struct subject_judge {
 
     /* ---- at its end ---- */
 
-    /* These answer monitor_open_us(), monitor_unjudged() and monitor_hint(). */
-    int64_t (*open_us)(const struct monitor *monitor, int64_t asked_us);
-    struct unjudged (*unjudged)(const struct monitor *monitor, int64_t now_us);
+    /* These answer monitor_pending_until_us(), monitor_unchecked() and monitor_hint(). */
+    int64_t (*pending_until_us)(const struct monitor *monitor, int64_t planned_end_us);
+    struct unchecked (*unchecked)(const struct monitor *monitor, int64_t now_us);
     bool (*hint)(const struct monitor *monitor, struct text *out);
     /* Writes what a violation of the property means in this run, as the reason of the verdict.
      * Returns false, and writes nothing, if the usual words will do. */
-    bool (*describe_breach)(enum property property, const struct summary *summary,
-                            struct text *out);
+    bool (*describe_violation)(enum property property, const struct summary *summary,
+                               struct text *out);
     /* Writes a warning if faults have touched nothing by now_us, and so have tested nothing. */
-    void (*describe_idle_faults)(const struct monitor *monitor, int64_t now_us, struct text *out);
+    void (*describe_ineffective_faults)(const struct monitor *monitor, int64_t now_us,
+                                        struct text *out);
 };
 
 /* Returns this part of a subject, or else the one of the two built-in ones that suits its traits.
  */
-static inline const struct subject_judge *subject_judge_of(const struct subject *subject) {
-    if (subject->judge != NULL)
-        return subject->judge;
-    return subject->has_known_rules ? &election_judge : &program_judge;
+static inline const struct subject_checker *subject_checker_of(const struct subject *subject) {
+    if (subject->checker != NULL)
+        return subject->checker;
+    return subject->has_known_rules ? &election_checker_ops : &program_checker_ops;
 }

@@ -20,17 +20,18 @@ enum { VERDICT_REASON_BYTES = 240 };
 
 /* Why a run has its exit code: symbol, and name in JSON. */
 #define RUN_CAUSES(X)                                                                              \
-    X(HELD, "held")                                                                                \
+    X(PASSED, "held")                                                                              \
     X(VIOLATION, "violation")                                                                      \
     X(EXPECTATION, "expectation")                                                                  \
-    X(EXTRA_DEMAND, "extra-demand") /* nothing else has failed, so the nodes may be correct */     \
-    X(UNPLAYABLE, "unplayable")     /* a fault has found no node, or a `wait` was in vain */       \
+    X(EXTRA_REQUIREMENT,                                                                           \
+      "extra-demand")             /* nothing else has failed, so the nodes may be correct */       \
+    X(UNEXECUTABLE, "unplayable") /* a fault has found no node, or a `wait` was in vain */         \
     X(GAVE_UP, "gave-up")                                                                          \
     X(NOT_CHECKED, "not-checked")                                                                  \
     X(BUSY_MACHINE, "busy-machine")                                                                \
     X(ENDED_EARLY, "ended-early")                                                                  \
     X(NO_LEADER, "no-leader") /* nobody ever led, and nothing was expected */                      \
-    X(CUT_TRACE, "cut-trace")                                                                      \
+    X(TRUNCATED_TRACE, "cut-trace")                                                                \
     X(NOT_STARTED, "not-started")                                                                  \
     X(ERROR, "error")                                                                              \
     X(INTERRUPTED, "interrupted") /* see run_must_stop() */
@@ -49,7 +50,7 @@ struct verdict {
     struct summary summary;
     bool has_store;
     struct summary store; /* see summary_of_store() */
-    struct unjudged unjudged;
+    struct unchecked unchecked;
 
     /* What else verdict_reason() needs. */
     const struct subject *subject;
@@ -62,24 +63,24 @@ struct verdict {
 
 /* Returns the verdict of the monitor's run, if it ends at now_us.  A run that has not reached all
  * its expectations does not pass.  `required` has a bit for each property that must have been
- * checked, as for unjudged_any(); the subject may require more. */
+ * checked, as for unchecked_any(); the subject may require more. */
 struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_t required);
 
-struct verdict_words {
+struct verdict_text {
     char data[VERDICT_REASON_BYTES];
 };
 
 /* Returns "split brain of A and C" or "3 expectations met, no violation"; "" after an error or a
  * signal.  `file` is the scenario's, to name an expectation by; it may be NULL. */
-struct verdict_words verdict_reason(const struct verdict *self, const char *file);
+struct verdict_text verdict_reason(const struct verdict *self, const char *file);
 /* Does the reason say what summary_describe_writes() would? */
-bool verdict_tells_writes(const struct verdict *self);
+bool verdict_reason_includes_writes(const struct verdict *self);
 /* Returns a static sentence without which the verdict could mislead, or "". */
 const char *verdict_caveat(const struct verdict *self);
 
 /* Returns how many expectations the scenario has, whether or not the run has reached them. */
-uint64_t verdict_expectations(const struct trace_verdict *counts);
+uint64_t verdict_expectation_count(const struct trace_verdict *counts);
 /* Adds "4 of 8 expectations met", and ", 3 not reached" if the run ended early. */
 void verdict_describe_expectations(const struct trace_verdict *counts, struct text *out);
 /* Returns "PASS", "FAIL", "OPEN" for an inconclusive run, or else "ERROR". */
-const char *verdict_word(int exit);
+const char *verdict_label(int exit);

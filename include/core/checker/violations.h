@@ -11,8 +11,8 @@
 
 struct violation {
     enum property property;
-    int64_t t_us;    /* when it began; that may be before events that were judged already */
-    bool is_by_time; /* a deadline has passed: no event is its cause */
+    int64_t t_us;          /* when it began; that may be before events that were judged already */
+    bool is_deadline_miss; /* a deadline has passed: no event is its cause */
     char detail[EVENT_TEXT_BYTES];
 };
 
@@ -23,7 +23,7 @@ struct violations {
     int64_t t_us;   /* the present */
     int64_t due_us; /* the earliest time at which a deadline that was asked about will be missed */
     int count;
-    struct violation v[VIOLATIONS_MAX];
+    struct violation items[VIOLATIONS_MAX];
 };
 
 /* Appends a violation; if the list is full, it replaces the last one.  The detail is the name of

@@ -24,11 +24,11 @@ bool event_quote(const struct event *event, const struct state *before, struct t
  * ", granted false"; nothing for a body that was too long to be kept whole. */
 void event_add_body(const struct event *send, struct text *out);
 /* Adds how a node of the built-in election grants a pre-vote, or refuses a heartbeat its vote. */
-void event_describe_answer(const struct event *send, struct text *out);
+void event_describe_reply(const struct event *send, struct text *out);
 /* Adds a message once for all its receivers.  One of the built-in election must be direct. */
 void event_describe_broadcast(const struct event *send, struct node_set receivers,
                               const struct state *state, struct text *out);
 
 /* What comes before a program's word for a role in a sentence.  Only words that are known to be
  * nouns get an article: "is a follower" and "is an observer", but "is starting". */
-const char *role_article(const char *word);
+const char *role_article(const char *role);

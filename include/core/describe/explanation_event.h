@@ -6,14 +6,15 @@
 #include "core/trace/state.h"
 
 /* An event, and related events of the same step; these are NULL if absent or unknown. */
-struct why_case {
+struct explanation_query {
     const struct event *event;
-    const struct event *cause;  /* the DELIVER, SKIP, PRE_VOTE or ALARM that it responds to */
-    const struct event *sent;   /* the SEND of the message in question */
-    const struct event *answer; /* for a DELIVER, or a ROLE caused by a vote: the later event that
+    const struct event *cause;    /* the DELIVER, SKIP, PRE_VOTE or ALARM that it responds to */
+    const struct event *sent;     /* the SEND of the message in question */
+    const struct event *response; /* for a DELIVER, or a ROLE caused by a vote: the later event that
                                    carries the reason */
 };
 
 /* Every event has an answer, unless the nodes are polled.  `before` is the state before the cause,
  * if there is one, or else before the event. */
-void why_event(const struct state *before, const struct why_case *about, struct why *out);
+void explanation_for_event(const struct state *before, const struct explanation_query *query,
+                           struct explanation *out);

@@ -9,13 +9,15 @@
 #include "core/trace/state.h"
 
 /* Adds the step for an event that is a cause, if it is one.  `before` is the state before it. */
-void causes_event(struct story *self, const struct state *before, const struct event *event);
+void incident_causes_on_event(struct incident *self, const struct state *before,
+                              const struct event *event);
 
 /* Joins the nodes to `step`, or adds a step for them if that is NULL.  If one of them was leading,
  * the step notes its term. */
-struct story_step *causes_add_nodes(struct story *self, struct story_step *step,
-                                    const struct state *before, int kind, int64_t t_us,
-                                    struct node_set nodes);
+struct incident_step *incident_causes_add_nodes(struct incident *self, struct incident_step *step,
+                                                const struct state *before, int kind, int64_t t_us,
+                                                struct node_set nodes);
 /* Joins the current command to `step`, or adds a step for it if that is NULL. */
-struct story_step *causes_add_command(struct story *self, struct story_step *step,
-                                      const struct state *before, int kind, int64_t t_us);
+struct incident_step *incident_causes_add_command(struct incident *self, struct incident_step *step,
+                                                  const struct state *before, int kind,
+                                                  int64_t t_us);

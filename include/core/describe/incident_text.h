@@ -6,41 +6,42 @@
 #include "core/base/text.h"
 #include "core/describe/incident.h"
 
-enum story_form {
-    STORY_BRIEF, /* at most 18 columns, RIVAL 20 */
-    STORY_SHORT, /* at most 35 columns */
-    STORY_WHOLE, /* every name, and the reason as far as it is known */
+enum incident_text_length {
+    INCIDENT_BRIEF, /* at most 18 columns, RIVAL 20 */
+    INCIDENT_SHORT, /* at most 35 columns */
+    INCIDENT_FULL,  /* every name, and the reason as far as it is known */
 };
-enum { STORY_SENTENCE_BYTES = 700 }; /* enough for any of them */
+enum { INCIDENT_SENTENCE_BYTES = 700 }; /* enough for any of them */
 
 /* Appends the step's sentence. */
-void story_step_describe(const struct story_step *step, enum story_form form, struct text *out);
+void incident_step_describe(const struct incident_step *step, enum incident_text_length length,
+                            struct text *out);
 
 /* ---- for the functions that word a kind of step ----
  *
  * Such a function is called with ever shorter wordings, until its sentence fits. */
 
 /* How a sentence names several nodes: "A, B and C", "A,B,C", "3 nodes" or "3". */
-enum naming { BY_NAME, BY_LETTER, BY_COUNT, BY_NUMBER };
-enum extent { EXTENT_BRIEF, EXTENT_CLAIM, EXTENT_DETAIL, EXTENT_REASON };
+enum node_format { BY_NAME, BY_LETTER, BY_COUNT, BY_NUMBER };
+enum detail_level { DETAIL_BRIEF, DETAIL_BASIC, DETAIL_EXTENDED, DETAIL_FULL };
 
-struct story_wording {
-    enum extent extent;
-    enum naming naming;
+struct sentence_style {
+    enum detail_level detail_level;
+    enum node_format node_format;
 };
 
 struct sentence {
-    const struct story_step *step;
-    struct story_wording wording;
+    const struct incident_step *step;
+    struct sentence_style style;
     struct text *out;
 };
 
 static inline bool sentence_is_brief(const struct sentence *self) {
-    return self->wording.extent == EXTENT_BRIEF;
+    return self->style.detail_level == DETAIL_BRIEF;
 }
 
-static inline bool sentence_is_whole(const struct sentence *self) {
-    return self->wording.extent == EXTENT_REASON;
+static inline bool sentence_is_full(const struct sentence *self) {
+    return self->style.detail_level == DETAIL_FULL;
 }
 
 /* Appends a pattern with its placeholders filled in from the step.

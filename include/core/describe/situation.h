@@ -9,28 +9,35 @@
 #include "core/describe/explanation_lines.h"
 #include "core/trace/state.h"
 
-enum { SYNOPSIS_BYTES = 200 };
+enum { SITUATION_TEXT_BYTES = 200 };
 
-enum situation_tone { SITUATION_CALM, SITUATION_WARN, SITUATION_BAD };
+enum situation_severity { SITUATION_OK, SITUATION_WARN, SITUATION_BAD };
 
 /* What would bring a leader back, or keep the current one. */
-enum remedy { REMEDY_NONE, REMEDY_HEAL, REMEDY_FREE, REMEDY_RESUME, REMEDY_REVIVE, REMEDY_ASK_WHY };
+enum advice {
+    ADVICE_NONE,
+    ADVICE_HEAL,
+    ADVICE_FIX_DISK,
+    ADVICE_RESUME,
+    ADVICE_REVIVE,
+    ADVICE_EXPLAIN
+};
 
-struct synopsis {
-    enum situation_tone tone;
-    enum remedy remedy;
-    char says[SYNOPSIS_BYTES];
+struct situation {
+    enum situation_severity severity;
+    enum advice advice;
+    char text[SITUATION_TEXT_BYTES];
 };
 
 /* One sentence for the status line: why things are as they are, or what comes next. */
-void situation_summarize(const struct state *state, int64_t now_us, struct synopsis *out);
+void situation_summarize(const struct state *state, int64_t now_us, struct situation *out);
 
 /* Returns that sentence as it follows from the nodes' roles, and sets tone and remedy in *out
  * unless all is calm. */
-struct phrase situation_by_roles(const struct state *state, int64_t now_us, struct synopsis *out);
+struct phrase situation_by_roles(const struct state *state, int64_t now_us, struct situation *out);
 /* Says what several leaders do: "A and B both DEED, and cannot reach each other". */
-struct phrase situation_of_rivals(const struct state *state, struct node_set leaders,
-                                  const char *deed);
+struct phrase situation_of_competing_leaders(const struct state *state, struct node_set leaders,
+                                             const char *action);
 
 /* Has any node started yet? */
 bool situation_has_started(const struct state *state);
@@ -44,4 +51,4 @@ struct node_set situation_leaders(const struct state *state, int64_t now_us);
 /* Are all but one of these leaders merely out of date?  That takes different terms and no leases.
  * The older ones have then just not heard of the newest yet, which is legal.  A subject may have
  * measured a split brain all the same, so ask for that first. */
-bool situation_old_leaders_linger(const struct state *state, struct node_set leaders);
+bool situation_has_only_stale_leaders(const struct state *state, struct node_set leaders);

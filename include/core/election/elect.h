@@ -45,22 +45,22 @@ extern const char *const role_names[ROLE_COUNT];
 /* What survives a kill.  Written atomically, before a vote under it is sent. */
 struct hard_state {
     uint32_t term;
-    uint8_t voted; /* whom it voted for in `term`, or NODE_NONE */
+    uint8_t voted_for; /* whom it voted for in `term`, or NODE_NONE */
 };
 
 /* A hop not yet acknowledged (rule 7). */
-struct waiting {
+struct pending_hop {
     struct message message; /* as sent, with its hop number */
     uint8_t to;
     int64_t deadline_us;
 };
-enum { WAITING_MAX = 3 * NODES_MAX }; /* one per (kind, origin) */
+enum { PENDING_HOPS_MAX = 3 * NODES_MAX }; /* one per (kind, origin) */
 /* The order in which overdue hops are given up: by kind and origin, never by their age.  A
  * resignation goes first, so that its receivers are free to vote for the candidate behind it. */
-static inline bool waiting_precedes(const struct waiting *a, const struct waiting *b) {
-    const bool releases = a->message.kind == MESSAGE_RESIGNATION;
-    if (releases != (b->message.kind == MESSAGE_RESIGNATION))
-        return releases;
+static inline bool pending_hop_precedes(const struct pending_hop *a, const struct pending_hop *b) {
+    const bool is_resignation = a->message.kind == MESSAGE_RESIGNATION;
+    if (is_resignation != (b->message.kind == MESSAGE_RESIGNATION))
+        return is_resignation;
     if (a->message.kind != b->message.kind)
         return a->message.kind < b->message.kind;
     return a->message.origin < b->message.origin;
@@ -68,25 +68,27 @@ static inline bool waiting_precedes(const struct waiting *a, const struct waitin
 
 /* All times are on the node's own monotonic clock. */
 struct elect {
-    uint8_t me;
+    uint8_t id;
     enum role role;
     struct hard_state hard_state;
-    bool follows; /* acknowledges the node it voted for (≠ me) as the leader of its term */
-    int64_t vote_until_us; /* until then it votes only for hard_state.voted */
-    int64_t lease_us;      /* LEADER only, else TIME_PAST */
-    uint32_t lease_term;   /* fencing token: the term in which the lease was granted; else 0 */
-    int64_t pre_vote_us;   /* its last pre-vote, or one that it gave way to; TIME_PAST: none
-                           since it last voted */
-    bool resigned;         /* FOLLOWER only: lets worse candidates pass, until it votes or tries */
+    bool is_following; /* acknowledges the node it voted for (≠ me) as the leader of its term */
+    int64_t vote_until_us;    /* until then it votes only for hard_state.voted */
+    int64_t lease_until_us;   /* LEADER only, else TIME_PAST */
+    uint32_t lease_term;      /* fencing token: the term in which the lease was granted; else 0 */
+    int64_t last_pre_vote_us; /* its last pre-vote, or one that it gave way to; TIME_PAST: none
+                         since it last voted */
+    bool resigned; /* FOLLOWER only: lets worse candidates pass, until it votes or tries */
     int64_t candidate_since_us; /* CANDIDATE or LEADER, else TIME_PAST */
-    int64_t heartbeat_us; /* CANDIDATE or LEADER: when the next heartbeat is due, else TIME_PAST */
+    int64_t
+        next_heartbeat_us; /* CANDIDATE or LEADER: when the next heartbeat is due, else TIME_PAST */
     /* Who has agreed to its last message, itself included.  Empty once that has completed a round
      * of the ring, and for a follower that is not a candidate. */
-    struct node_set answers;
-    uint32_t hop;    /* last hop number used */
-    uint8_t backoff; /* how often the wait for an acknowledgement has been doubled */
-    uint8_t waiting_count;
-    struct waiting waiting[WAITING_MAX]; /* [0, waiting_count), in any order; rest zero */
+    struct node_set collected_votes;
+    uint32_t last_hop; /* last hop number used */
+    uint8_t backoff;   /* how often the wait for an acknowledgement has been doubled */
+    uint8_t pending_hop_count;
+    struct pending_hop
+        pending_hops[PENDING_HOPS_MAX]; /* [0, pending_hop_count), in any order; rest zero */
 };
 
 enum input_kind {
@@ -109,7 +111,7 @@ enum effect_kind {
     EFFECT_PRE_VOTE, /* facts for events, from here on: term, why */
     EFFECT_ROLE,     /* role, term, why */
     EFFECT_VOTE,     /* hard_state, until_us = when it expires, why */
-    EFFECT_LEASE,    /* term, until_us, votes, why; call active_granted() */
+    EFFECT_LEASE,    /* term, until_us, votes, why; call membership_record_grant() */
     EFFECT_FOLLOW,   /* hard_state, why */
     EFFECT_RELEASE,  /* hard_state.term and .voted = the vote that has expired, why */
     EFFECT_SKIP,     /* node `to` did not answer in time */
@@ -120,8 +122,8 @@ struct effect {
     enum effect_kind kind;
     uint8_t to;
     enum role role;
-    enum reason why;
-    enum drop_reason reason;
+    enum reason reason;
+    enum drop_reason drop_reason;
     struct hard_state hard_state;
     uint32_t term;
     int64_t until_us; /* the node's own clock */
@@ -132,7 +134,7 @@ struct effect {
 enum { EFFECTS_MAX = 32 };
 struct effects {
     uint8_t count;
-    struct effect v[EFFECTS_MAX];
+    struct effect items[EFFECTS_MAX];
 };
 
 /* Rule 0: boot or revive.  Overwrites *self.
@@ -140,7 +142,7 @@ struct effects {
  *   hop_start  first hop number minus one; differs between lives of a node, so
  *              that an acknowledgement for an earlier life matches nothing
  *   out        at most one PERSIST (only when `stable-storage` is broken) */
-void elect_start(struct elect *self, const struct elect_config *config, uint8_t me,
+void elect_start(struct elect *self, const struct elect_config *config, uint8_t id,
                  struct hard_state hard_state, uint32_t hop_start, int64_t now_us,
                  struct effects *out);
 
@@ -157,8 +159,8 @@ void elect_step(struct elect *self, const struct elect_config *config, const str
 
 /* What a step does for an acknowledgement itself, without rules 6, 5 and 1: stops waiting for that
  * hop. */
-void elect_answered(struct elect *self, const struct timers *timers, const struct message *ack,
-                    int64_t now_us);
+void elect_handle_ack(struct elect *self, const struct timers *timers, const struct message *ack,
+                      int64_t now_us);
 
 /* When INPUT_TIME will next have an effect; call elect_step then (a step too
  * early changes nothing; one INPUT_TIME step handles one missed hop, so ask
@@ -169,32 +171,32 @@ int64_t elect_deadline(const struct elect *self, const struct elect_config *conf
 int64_t elect_role_deadline(const struct elect *self, const struct elect_config *config);
 /* Rule 1: when a follower starts its next pre-vote, unless it votes before. */
 int64_t elect_pre_vote_deadline(const struct elect *self, const struct elect_config *config);
-/* Rule 2: how long before its vote expires node `me` already supports a pre-vote of `origin`.  For
+/* Rule 2: how long before its vote expires node `id` already supports a pre-vote of `origin`.  For
  * a follower that a better candidate asks on the ring, this is one round without the old leader:
  * (N-1)*d.  Otherwise, and with QUORUM_NONE, it is 0. */
-int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t me, enum role role,
+int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, enum role role,
                                 uint8_t origin, bool direct);
 /* Rule 7: how long the node waits for an acknowledgement now: TH, or more on slow links. */
-int64_t elect_hop_wait_us(const struct elect *self, const struct timers *timers);
+int64_t elect_hop_timeout_us(const struct elect *self, const struct timers *timers);
 
 /* Does the node hold a lease?  This is the only test of leadership; make it at the instant of
  * acting. */
-static inline bool elect_leads(const struct elect *self, int64_t now_us) {
-    return self->role == ROLE_LEADER && now_us < self->lease_us;
+static inline bool elect_is_leader(const struct elect *self, int64_t now_us) {
+    return self->role == ROLE_LEADER && now_us < self->lease_until_us;
 }
 /* Has the node's vote ended, so that it may vote for any node? */
-static inline bool elect_free(const struct elect *self, int64_t now_us) {
+static inline bool elect_can_vote(const struct elect *self, int64_t now_us) {
     return now_us >= self->vote_until_us;
 }
 
 /* Does the node follow `leader`, or is it that leader itself? */
-static inline bool elect_acknowledges(const struct elect *self, uint8_t leader, int64_t now_us) {
-    return self->me == leader ||
-           (self->follows && self->hard_state.voted == leader && !elect_free(self, now_us));
+static inline bool elect_accepts_leader(const struct elect *self, uint8_t leader, int64_t now_us) {
+    return self->id == leader || (self->is_following && self->hard_state.voted_for == leader &&
+                                  !elect_can_vote(self, now_us));
 }
 
 /* Asserts the facts that hold in every reachable state of an unbroken node. */
-void elect_check(const struct elect *self, const struct elect_config *config);
+void elect_check_invariants(const struct elect *self, const struct elect_config *config);
 
 /* A ring in the given order.  Requires: order holds each of [0, nodes) once. */
-void elect_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes);
+void elect_set_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes);

@@ -40,7 +40,7 @@ int64_t leader_write_deadline(const struct write_schedule *self, const struct el
 
 /* The resource: accepts a write unless a greater fencing token was accepted before. */
 struct fence {
-    uint32_t highest;
+    uint32_t highest_token;
 };
 
 /* Returns whether a write with the fencing token `term` is accepted, and remembers it if so. */

@@ -29,48 +29,48 @@
 struct membership {
     struct node_set members;
     struct node_set absent; /* known dead: neither member nor joining; may be skipped at once */
-    uint32_t granted;       /* greatest term in which a lease was granted; 0: none yet */
+    uint32_t granted_term;  /* greatest term in which a lease was granted; 0: none yet */
 };
 
-struct active_change {
+struct membership_change {
     uint8_t node;
-    bool join;        /* else leave */
+    bool is_join;     /* else leave */
     int64_t ready_us; /* not before */
 };
 
-struct active {
+struct membership_manager {
     uint8_t nodes;
     uint8_t pending_count;
     struct node_set members;
-    uint32_t version;   /* 1 at the start, +1 with each change */
-    uint32_t granted;   /* as in struct membership */
-    int64_t changed_us; /* last change; TIME_PAST before the first */
-    int64_t delay_us;
-    int64_t join_us;
-    struct active_change pending[NODES_MAX]; /* oldest first; each node at most once */
+    uint32_t version;      /* 1 at the start, +1 with each change */
+    uint32_t granted_term; /* as in struct membership */
+    int64_t changed_us;    /* last change; TIME_PAST before the first */
+    int64_t change_delay_us;
+    int64_t join_delay_us;
+    struct membership_change pending[NODES_MAX]; /* oldest first; each node at most once */
 };
 
 /* All nodes are members; version 1.  With `membership-delay` broken, no change waits. */
-void active_init(struct active *self, uint8_t nodes, const struct timers *timers,
-                 struct rule_set broken);
+void membership_init(struct membership_manager *self, uint8_t nodes, const struct timers *timers,
+                     struct rule_set broken);
 /* The node is dead, and its thread is gone.  No-op for a node that is leaving or absent. */
-void active_killed(struct active *self, uint8_t node, int64_t now_us);
+void membership_on_kill(struct membership_manager *self, uint8_t node, int64_t now_us);
 /* The node has been started again. No-op for a member that is not leaving. */
-void active_revived(struct active *self, uint8_t node, int64_t now_us);
+void membership_on_revive(struct membership_manager *self, uint8_t node, int64_t now_us);
 /* Make the next change if one is ready and the membership delay is over; at most one.
  * True when the list changed: call again until false. */
-bool active_advance(struct active *self, int64_t now_us);
+bool membership_advance(struct membership_manager *self, int64_t now_us);
 /* A node was granted or renewed a lease in this term: to be called before the next
  * step of any node reads the membership. */
-void active_granted(struct active *self, uint32_t term);
-/* When active_advance will next have something to do; TIME_NEVER when nothing waits. */
-int64_t active_next_us(const struct active *self);
+void membership_record_grant(struct membership_manager *self, uint32_t term);
+/* When membership_advance will next have something to do; TIME_NEVER when nothing waits. */
+int64_t membership_next_change_us(const struct membership_manager *self);
 
 /* What a node may know of the membership now. */
-struct membership active_membership(const struct active *self);
+struct membership membership_snapshot(const struct membership_manager *self);
 
 /* The revived nodes that are not members yet. */
-struct node_set active_joining(const struct active *self);
+struct node_set membership_joining(const struct membership_manager *self);
 
 /* The dead nodes that are still members. */
-struct node_set active_leaving(const struct active *self);
+struct node_set membership_leaving(const struct membership_manager *self);

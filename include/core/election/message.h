@@ -28,12 +28,12 @@ struct message {
     uint8_t origin;        /* candidate or leader; ACKNOWLEDGEMENT: the acknowledged message's */
     struct node_set votes; /* who has agreed so far; empty for ACKNOWLEDGEMENT */
     bool direct;           /* not round the ring: the receiver answers its origin */
-    uint8_t why;           /* enum reason of this hop: for events; no node reads it */
+    uint8_t reason;        /* enum reason of this hop: for events; no node reads it */
     uint32_t term;         /* HEARTBEAT, RESIGNATION; else 0 */
-    uint32_t need;         /* HEARTBEAT only: the lowest term that would get a refused vote, or 0 */
-    uint32_t hop;     /* from's counter, new for each attempt; ACKNOWLEDGEMENT: the one it answers;
-                         direct: 0 */
-    int64_t sent_us;  /* HEARTBEAT only: when its origin sent it, on that node's clock */
-    int64_t tried_us; /* when this attempt was made, on from's clock; ACKNOWLEDGEMENT: the one it
+    uint32_t needed_term;  /* HEARTBEAT only: the lowest term that would get a refused vote, or 0 */
+    uint32_t hop;    /* from's counter, new for each attempt; ACKNOWLEDGEMENT: the one it answers;
+                        direct: 0 */
+    int64_t sent_us; /* HEARTBEAT only: when its origin sent it, on that node's clock */
+    int64_t hop_sent_us; /* when this attempt was made, on from's clock; ACKNOWLEDGEMENT: the one it
                          answers */
 };

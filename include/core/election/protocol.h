@@ -54,12 +54,12 @@
       "The next node must acknowledge the message within the hop timeout, which grows when "       \
       "answers come late. If it does not, the sender skips it and tries the node after it. The "   \
       "message is dropped if no node up to its origin answers.",                                   \
-      "pass")                                                                                      \
+      "send_to_next")                                                                              \
     X(DIRECT, "asking directly", "A node's pre-vote or heartbeat has failed on the ring.",         \
       "The node sends it to the other nodes at once; a pre-vote goes only to worse candidates. "   \
       "Each node that agrees (rules 2 and 3), or that needs a higher term, answers directly. The " \
       "sender adds up the answers. These messages are not acknowledged.",                          \
-      "ask_directly")                                                                              \
+      "broadcast")                                                                                 \
     X(RESIGN, "resigning", "A leader is asked to resign.",                                         \
       "The leader steps down (rule 6) and sends its resignation round the ring. Votes for it in "  \
       "that term or an earlier one expire at once. Until it votes or starts a pre-vote, it "       \
@@ -73,12 +73,12 @@
     "and 9), and last it applies rule 5 and rule 1."
 
 enum protocol_rule {
-#define X(symbol, name, when, what, function) PROTOCOL_##symbol,
+#define X(symbol, name, condition, action, function) PROTOCOL_##symbol,
     PROTOCOL_RULES(X)
 #undef X
     PROTOCOL_COUNT
 };
 
-extern const struct protocol_row {
-    const char *name, *when, *what, *function;
+extern const struct protocol_rule_info {
+    const char *name, *condition, *action, *function;
 } protocol_table[PROTOCOL_COUNT];

@@ -21,16 +21,16 @@ enum quorum_policy {
     QUORUM_COUNT
 };
 
-extern const struct quorum_row { const char *name, *help; } quorum_table[QUORUM_COUNT];
+extern const struct quorum_policy_info { const char *name, *help; } quorum_table[QUORUM_COUNT];
 
 /* Are `votes` more than half of the nodes that count?  `nodes` is how many are configured, and
  * `members` is the membership.  QUORUM_ACTIVE reads only the latter, and an empty one has no
  * quorum.  With QUORUM_NONE any votes will do. */
-bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
-                  struct node_set votes);
-/* Do some of `awake` make a quorum and all reach each other, both ways?  blocked[from]: whom
+bool quorum_reached(enum quorum_policy policy, uint8_t nodes, struct node_set members,
+                    struct node_set votes);
+/* Do some of `running` make a quorum and all reach each other, both ways?  blocked[from]: whom
  * that node does not reach.  Other cuts do not matter: such a ring must elect a leader (L1). */
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
-                         struct node_set awake, const struct node_set blocked[]);
+                         struct node_set running, const struct node_set blocked[]);
 /* How many votes a quorum takes: for "2 of 3 needed". 1 for QUORUM_NONE. */
 uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members);

@@ -14,49 +14,50 @@
     X(PRE_VOTE_WON, 2, "its pre-vote showed that a quorum would vote for it")                      \
     X(QUORUM_VOTED, 4, "a quorum voted for it in time")                                            \
     X(TERM_NEEDED, 4, "a node that is free to vote needs a higher term")                           \
-    X(TERM_SPENT, 4, "another node has led in its term, or in a later one")                        \
+    X(TERM_TAKEN, 4, "another node has led in its term, or in a later one")                        \
     X(VOTED_FOR_ANOTHER, 3, "it voted for another node")                                           \
     X(BETTER_LEADER, 3, "it met a better leader (quorum none)")                                    \
-    X(LEASE_ENDED, 6, "its lease expired before it was renewed")                                   \
-    X(NEVER_LED, 6, "too few nodes voted for it in time")                                          \
-    X(TURN, 1, "it is free to vote, and it is its turn to start a pre-vote")                       \
+    X(LEASE_EXPIRED, 6, "its lease expired before it was renewed")                                 \
+    X(CANDIDATE_TIMEOUT, 6, "too few nodes voted for it in time")                                  \
+    X(PRE_VOTE_DUE, 1, "it is free to vote, and it is its turn to start a pre-vote")               \
     X(RETRY, 1, "it is its turn, and a pre-vote has failed since it last voted")                   \
     X(HEARTBEAT, 5, "its heartbeat is due")                                                        \
     X(NOT_RETURNED, 8, "its last heartbeat did not bring the votes of a quorum")                   \
-    X(BETTER, 2, "it is free to vote, and this is a better candidate")                             \
-    X(FREE_SOON, 2, "its vote is about to expire, and this is a better candidate")                 \
-    X(VOTED, 3, "it voted for this node before, and the term is not lower")                        \
-    X(FREE, 3, "it is free to vote, and the term is higher")                                       \
+    X(HIGHER_PRIORITY, 2, "it is free to vote, and this is a better candidate")                    \
+    X(VOTE_EXPIRING, 2, "its vote is about to expire, and this is a better candidate")             \
+    X(VOTE_RENEWED, 3, "it voted for this node before, and the term is not lower")                 \
+    X(NEW_VOTE, 3, "it is free to vote, and the term is higher")                                   \
     X(ANY_TERM, 3, "votes whatever the term: rule term-order is broken")                           \
     X(SECOND_VOTE, 3, "votes a second time in a term: rule vote-once is broken")                   \
-    X(NOT_FREE, 3, "it does not vote: its vote for another node is still valid")                   \
+    X(VOTE_STILL_VALID, 3, "it does not vote: its vote for another node is still valid")           \
     X(LOW_TERM, 3, "it does not vote: the term is not higher than its own")                        \
-    X(SILENCE, 7, "the node before did not answer")                                                \
-    X(CLOCK, 5, "the rate of its clock has changed")                                               \
+    X(HOP_TIMEOUT, 7, "the node before did not answer")                                            \
+    X(CLOCK_RATE_CHANGED, 5, "the rate of its clock has changed")                                  \
     X(RESIGNED, 9, "it was asked to resign")                                                       \
-    X(GOES_FIRST, 9, "it has resigned, so any other candidate goes first")                         \
+    X(YIELDS_AFTER_RESIGNING, 9, "it has resigned, so any other candidate goes first")             \
     X(RELEASED, 9, "the node that it voted for has resigned")                                      \
-    X(NOT_ITS_LEADER, 9, "it has no valid vote for that leader in that term")
+    X(NO_VOTE_TO_RELEASE, 9, "it has no valid vote for that leader in that term")
 
 enum reason {
-#define X(symbol, rule, words) WHY_##symbol,
+#define X(symbol, rule, description) REASON_##symbol,
     REASONS(X)
 #undef X
-    WHY_COUNT
+    REASON_COUNT
 };
 
-extern const struct reason_row {
+extern const struct reason_info {
     int rule;
-    const char *words;
-} reason_table[WHY_COUNT];
+    const char *description;
+} reason_table[REASON_COUNT];
 
 /* Rules 6 and 9: the node gives up leading, and its vote for itself with it. */
-static inline bool reason_gives_up(enum reason why) {
-    return why == WHY_LEASE_ENDED || why == WHY_NEVER_LED || why == WHY_RESIGNED;
+static inline bool reason_is_step_down(enum reason reason) {
+    return reason == REASON_LEASE_EXPIRED || reason == REASON_CANDIDATE_TIMEOUT ||
+           reason == REASON_RESIGNED;
 }
 /* Rule 3: the node does not vote for a heartbeat. */
-static inline bool reason_refuses(enum reason why) {
-    return why == WHY_NOT_FREE || why == WHY_LOW_TERM;
+static inline bool reason_rejects_vote(enum reason reason) {
+    return reason == REASON_VOTE_STILL_VALID || reason == REASON_LOW_TERM;
 }
 
 /* Why a message had no effect, or less than it could.  Expected on real
@@ -71,14 +72,13 @@ static inline bool reason_refuses(enum reason why) {
     X(FULL, "full", false, "the receiver's channel is full")                                       \
     X(SUPERSEDED, "superseded", true, "a newer one of the same kind and origin replaced it")       \
     X(UNANSWERED, "unanswered", true, "nobody up to its origin answered")                          \
-    X(NOT_FREE, "not-free", true, "the receiver's vote for another node is still valid")           \
-    X(WORSE, "worse", true, "the receiver is the better candidate")                                \
+    X(VOTE_STILL_VALID, "not-free", true, "the receiver's vote for another node is still valid")   \
+    X(LOWER_PRIORITY, "worse", true, "the receiver is the better candidate")                       \
     X(NOT_FOLLOWER, "not-follower", true,                                                          \
       "it returned when its node was a candidate or leader already")                               \
     X(VOTED_MEANWHILE, "voted-meanwhile", true,                                                    \
       "it returned after its node had voted for another")                                          \
-    X(GAVE_WAY, "gave-way", true,                                                                  \
-      "it returned after its node had given way to a better candidate")                            \
+    X(YIELDED, "gave-way", true, "it returned after its node had given way to a better candidate") \
     X(NO_QUORUM, "no-quorum", true, "it returned without a quorum")                                \
     X(NOT_LEADING, "not-leading", true, "it returned after its node had stepped down")             \
     X(OTHER_TERM, "other-term", true, "it returned when its node was in another term")             \
@@ -87,14 +87,14 @@ static inline bool reason_refuses(enum reason why) {
     X(OVERTAKEN, "overtaken", true, "a newer heartbeat has renewed the lease already")
 
 enum drop_reason {
-#define X(symbol, name, arrived, words) DROP_##symbol,
+#define X(symbol, name, arrived, description) DROP_##symbol,
     DROP_REASONS(X)
 #undef X
     DROP_COUNT
 };
 
-extern const struct drop_row {
+extern const struct drop_reason_info {
     const char *name;
     bool arrived;
-    const char *words;
+    const char *description;
 } drop_table[DROP_COUNT];

@@ -2,8 +2,8 @@
  *
  * One row per rule: symbol, number of the protocol's rule it belongs to (-1: none), name, what is
  * removed or changed, the property that then fails.  The code of the unbroken protocol asks
- * rule_broken() at the one place where the rule is applied, so deleting a rule and breaking it by
- * name are the same edit.
+ * rule_is_broken() at the one place where the rule is applied, so deleting a rule and breaking it
+ * by name are the same edit.
  */
 #pragma once
 
@@ -73,7 +73,7 @@ struct rule_set {
 };
 
 /* Is this rule among those that are broken on purpose? */
-static inline bool rule_broken(struct rule_set broken, enum rule rule) {
+static inline bool rule_is_broken(struct rule_set broken, enum rule rule) {
     return (broken.bits >> rule & 1u) != 0;
 }
 /* Returns a copy of the set in which this rule is broken, too. */
@@ -81,7 +81,7 @@ static inline struct rule_set rule_break(struct rule_set broken, enum rule rule)
     return (struct rule_set){ broken.bits | 1u << rule };
 }
 
-extern const struct rule_row {
+extern const struct rule_info {
     int number;
     const char *name, *change;
     const char *symptom; /* how that shows: "violates single leader" */

@@ -29,7 +29,7 @@
       "time between two pre-votes of a node, E")
 
 struct timers {
-#define X(symbol, field, word, help) int64_t field;
+#define X(symbol, field, name, help) int64_t field;
     TIMERS(X)
 #undef X
     int64_t stagger_us;      /* D: node i waits i*D longer before a pre-vote */
@@ -56,7 +56,7 @@ enum { DRIFT_PPM_DEFAULT = 10000, DRIFT_PPM_MAX = 500000 };
       "the heartbeat interval must be at least a round of the ring")
 
 enum timer_inequality {
-#define X(symbol, formula, words) INEQUALITY_##symbol,
+#define X(symbol, formula, description) INEQUALITY_##symbol,
     TIMER_INEQUALITIES(X)
 #undef X
     INEQUALITY_COUNT
@@ -65,14 +65,15 @@ enum timer_inequality {
 /* Fill what is 0 in *wanted and compute the derived fields.
  * Requires NODES_MIN <= nodes <= NODES_MAX, timers from 0 to TIMER_MAX_US.  wanted->hop_us == 0
  * means 1 ms; wanted->drift_ppm is taken as it is. */
-struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const struct timers *wanted);
+struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
+                            const struct timers *requested);
 
 /* Do these timers satisfy the inequality? */
-bool timers_hold(const struct timers *self, enum timer_inequality inequality);
+bool timers_satisfy(const struct timers *self, enum timer_inequality inequality);
 /* The first inequality that does not hold; INEQUALITY_COUNT if all do. */
-enum timer_inequality timers_broken(const struct timers *self);
+enum timer_inequality timers_first_violation(const struct timers *self);
 /* Does a lease outlast the loss of one heartbeat: L >= 2H + R?  The derived one does. */
-bool timers_outlast_a_loss(const struct timers *self);
+bool timers_tolerate_lost_heartbeat(const struct timers *self);
 /* The length of a duration with these timers.  Requires: at most a thousand times a timer. */
 int64_t timers_duration_us(const struct timers *self, struct duration duration);
 /* Writes what the inequality demands, and the timers in it: "the hop timeout must be longer than
@@ -93,14 +94,14 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
 int64_t timers_recovery_us(const struct timers *self);
 
 /* The bound of timers_recovery_us() where links are cut one way: L + P more. */
-int64_t timers_half_connected_recovery_us(const struct timers *self);
+int64_t timers_partial_partition_recovery_us(const struct timers *self);
 
 /* The longest time without a leader after the leader has crashed: P+E+3R. */
 int64_t timers_crash_recovery_us(const struct timers *self);
 /* The longest time without a leader after an acknowledged one has resigned in a whole ring: 3R.
  * A release, a pre-vote and a heartbeat go round, and no node waits for a vote to end. */
-int64_t timers_hand_over_us(const struct timers *self);
+int64_t timers_handover_us(const struct timers *self);
 /* A revived node joins the membership this much later: P+H+R. */
-int64_t timers_join_us(const struct timers *self);
+int64_t timers_join_delay_us(const struct timers *self);
 /* Two changes of the membership lie at least this far apart: L/(1-rho). */
 int64_t timers_membership_delay_us(const struct timers *self);

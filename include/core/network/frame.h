@@ -17,9 +17,9 @@ struct body {
         const char *json;           /* of a program */
         const void *ethernet_frame; /* of a packet */
     };
-    bool passed_on; /* its sender says that it is from `src`; NODE_NONE: from ringleader */
+    bool is_forwarded; /* its sender says that it is from `src`; NODE_NONE: from ringleader */
     uint8_t src;
-    bool by_leader; /* it shows that `leader` leads, which need not be its sender */
+    bool implies_leader; /* it shows that `leader` leads, which need not be its sender */
     uint8_t leader;
     /* Only a packet has the rest; `routine`, `packets` and `bytes` go into struct event. */
     const char *detail; /* shown in place of the frame; may be NULL */

@@ -33,7 +33,8 @@ void make_event_start(struct event *out, int64_t t_us, const struct elect *elect
 void make_event_command(struct event *out, int64_t t_us, const struct command *command);
 
 /* MEMBERSHIP: the members, and who waits to join or to leave. */
-void make_event_membership(struct event *out, int64_t t_us, const struct active *active);
+void make_event_membership(struct event *out, int64_t t_us,
+                           const struct membership_manager *membership);
 /* Makes the event of a message that is sent.  `origin` is the clock of the node that created it, on
  * which a heartbeat's sent_us was read.  The caller adds `reordered` and `copy_of`. */
 void make_event_send(struct event *out, int64_t t_us, const struct message *message,
@@ -54,7 +55,7 @@ void make_event_leader_write(struct event *out, int64_t t_us, const struct leade
 void make_event_write(struct event *out, int64_t t_us, const struct leader_write *write,
                       bool accepted, uint32_t highest);
 /* Makes the event for an effect of `node`.  `version` is that of the membership, or 0 unless the
- * policy is `active`.  `envelope` names the message of an EFFECT_DROP.  Returns false, and leaves
- * *out untouched, for PERSIST and SEND. */
+ * policy is `membership`.  `envelope` names the message of an EFFECT_DROP.  Returns false, and
+ * leaves *out untouched, for PERSIST and SEND. */
 bool make_event_effect(struct event *out, int64_t t_us, const struct effect *effect, uint8_t node,
                        const struct node_clock *clock, uint32_t version, struct envelope envelope);

@@ -36,22 +36,23 @@ enum fault_family {
 
 enum fault_trait {
     /* Who has it. */
-    TRAIT_REAL = 1 << 0,      /* only subjects that run in real time */
-    TRAIT_SIMULATED = 1 << 1, /* only the others */
-    TRAIT_PROGRAMS = 1 << 2,  /* only those that speak the node protocol */
-    TRAIT_REPLICAS = 1 << 3,  /* only runs with a store of several nodes */
+    TRAIT_REAL_TIME = 1 << 0,        /* only subjects that run in real time */
+    TRAIT_SIMULATED = 1 << 1,        /* only the others */
+    TRAIT_PROGRAMS = 1 << 2,         /* only those that speak the node protocol */
+    TRAIT_REPLICATED_STORE = 1 << 3, /* only runs with a store of several nodes */
 
     /* What it does. */
-    TRAIT_DEPOSES = 1 << 4,  /* a leader that has it for long must be replaced */
-    TRAIT_DAMAGES = 1 << 5,  /* its node may need an operator, so it comes alone */
-    TRAIT_ONE_WAY = 1 << 6,  /* it cuts one direction of one link, which is a cause of its own */
-    TRAIT_MAY_HEAL = 1 << 7, /* the node may undo it before the repair, by restarting a process */
-    TRAIT_MAY_LAST = 1 << 8, /* a majority can do without its repair */
-    TRAIT_MILD = 1 << 9,     /* it hides no live node, so even the quorum `none` survives it */
+    TRAIT_DEPOSES = 1 << 4, /* a leader that has it for long must be replaced */
+    TRAIT_DAMAGES = 1 << 5, /* its node may need an operator, so it comes alone */
+    TRAIT_ONE_WAY = 1 << 6, /* it cuts one direction of one link, which is a cause of its own */
+    TRAIT_MAY_SELF_HEAL =
+        1 << 7, /* the node may undo it before the repair, by restarting a process */
+    TRAIT_REPAIR_OPTIONAL = 1 << 8, /* a majority can do without its repair */
+    TRAIT_MILD = 1 << 9, /* it hides no live node, so even the quorum `none` survives it */
 
     /* How it is drawn. */
-    TRAIT_NOT_DRAWN = 1 << 10,
-    TRAIT_UNAIMED = 1 << 11, /* its statements say whom it strikes */
+    TRAIT_NOT_RANDOM = 1 << 10,
+    TRAIT_FIXED_TARGET = 1 << 11, /* its statements say whom it strikes */
     TRAIT_NOT_ALL = 1 << 12, /* it sets its target against `all`, which so cannot be the target */
     TRAIT_BRIEF = 1 << 13,   /* in a turn it is repaired at once, or after a few messages */
 };
@@ -60,10 +61,10 @@ enum fault_trait {
 enum turn_phase { PHASE_ELECTING, PHASE_LEADING, PHASE_COUNT };
 
 /* One way to have a fault.  Statements stand one on each line, and may name the members of struct
- * form_words in braces. */
-struct fault_form {
+ * fault_params in braces. */
+struct fault_template {
     const char *name;
-    const char *begin;
+    const char *inject;
     const char *repair; /* "" if it needs none */
 
     /* ---- in the random search; harness/random_faults/schedule.h explains episodes and turns ----
@@ -71,37 +72,39 @@ struct fault_form {
 
     enum fault_family family;
     unsigned traits;
-    uint8_t peers_min; /* it needs so many nodes that elect among themselves, without a store */
+    uint8_t min_peers; /* it needs so many nodes that elect among themselves, without a store */
     /* Its weights as the fault of a turn, and as one that comes with that. */
     uint8_t turn_weight[PHASE_COUNT], companion_weight[PHASE_COUNT];
 
     /* ---- in the menu ---- */
 
-    const char *meaning; /* NULL: it is not offered */
-    /* What is offered, if that is not `begin`.  After a blank at its end the user types the rest.
+    const char *description; /* NULL: it is not offered */
+    /* What is offered, if that is not `inject`.  After a blank at its end the user types the rest.
      */
-    const char *offer;
+    const char *menu_command;
 
     /* ---- in the survey ---- */
 
     const struct fault_survey *survey; /* NULL: it is not measured */
     /* The row only says how the row of this name is surveyed, and has its statements. */
-    const char *like;
+    const char *based_on;
 };
 
-static inline bool form_has(const struct fault_form *self, enum fault_trait trait) {
+static inline bool fault_template_has(const struct fault_template *self, enum fault_trait trait) {
     return (self->traits & trait) != 0;
 }
 
 /* Returns the nth of the common rows and then the subject's own, or NULL after the last. */
-const struct fault_form *fault_form_at(const struct subject *subject, int nth);
+const struct fault_template *fault_template_at(const struct subject *subject, int nth);
 /* Returns the first of those that has this name.  There must be one. */
-const struct fault_form *fault_form_named(const struct subject *subject, const char *name);
-/* Is the row meant for such a subject?  statement_suits() may still refuse it in a certain run. */
-bool fault_form_suits(const struct fault_form *self, const struct subject *subject);
+const struct fault_template *fault_template_by_name(const struct subject *subject,
+                                                    const char *name);
+/* Is the row meant for such a subject?  statement_validate() may still refuse it in a certain run.
+ */
+bool fault_template_applies_to(const struct fault_template *self, const struct subject *subject);
 
 /* What stands for the words in braces. */
-struct form_words {
+struct fault_params {
     const char *target;
     const char *leader;
     const char *from, *to; /* the ends of a link */
@@ -114,5 +117,5 @@ struct form_words {
 
 /* Adds statements with their words filled in, and with `separator` between them.  Returns false if
  * they need a word that is NULL. */
-bool form_words_fill(const struct form_words *self, const char *statements, const char *separator,
-                     struct text *out);
+bool fault_params_expand(const struct fault_params *self, const char *statements,
+                         const char *separator, struct text *out);

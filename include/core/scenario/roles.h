@@ -18,10 +18,11 @@
 
 /* What the nodes of one command were when it was given.  All zero: they keep their names. */
 struct roles {
-    uint16_t who[NODES_MAX]; /* bits of enum who, for each list of nodes in turn; 0: names */
-    uint8_t rest;            /* a partition's group that can go unnamed, counted from 1; 0: none */
-    bool is_approximate;     /* some name is left, and may have another role in another run */
-    struct node_set leader;  /* the node that led, if one did */
+    uint16_t
+        selectors[NODES_MAX]; /* bits of enum selector, for each list of nodes in turn; 0: names */
+    uint8_t implicit_group;   /* a partition's group that can go unnamed, counted from 1; 0: none */
+    bool is_approximate;      /* some name is left, and may have another role in another run */
+    struct node_set leader;   /* the node that led, if one did */
 };
 
 /* Follows a run.  It begins all zero. */
@@ -31,8 +32,8 @@ struct role_tracker {
 };
 
 /* Takes the next event, with the state that includes it.  Returns the roles if it is a command. */
-struct roles role_tracker_event(struct role_tracker *self, const struct event *event,
-                                const struct state *after);
+struct roles role_tracker_on_event(struct role_tracker *self, const struct event *event,
+                                   const struct state *after);
 
 /* Adds the statement that gives the command again in a run with this header. */
 void roles_print(const struct roles *self, const struct command *command,

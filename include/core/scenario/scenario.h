@@ -26,23 +26,23 @@
 enum {
     SCENARIO_LINES_MAX = 2048,
     NEEDS_BYTES = 100,
-    DEMANDS_MAX = 8,
-    DEMAND_BYTES = 256,
-    BESIDE_BYTES = 200,
+    EXTRA_REQUIREMENTS_MAX = 8,
+    EXTRA_REQUIREMENT_BYTES = 256,
+    COMPARISON_BYTES = 200,
     PAGE_LINES_MAX = 12, /* further lines begin a new page */
     CHOICES_MAX = 4,
 };
 
-#define SCENARIO_ONLY_GALLERY                                                                      \
+#define SCENARIO_ONLY_EXAMPLES                                                                     \
     "a file can only name a program of the gallery (ringleader list nodes); any other is chosen "  \
     "on the command line: ringleader ... -- PROGRAM"
 
 struct scenario_line {
     struct duration time; /* since the scenario began, or since the previous line was done */
-    bool relative;
-    bool built_in;         /* programs skip it */
-    uint8_t demand;        /* the number of the `demands` that it tests, from 1; 0: none */
-    uint8_t turn;          /* in `for each X`: the node that X is, from 1; else 0 */
+    bool is_relative;
+    bool is_built_in_only; /* programs skip it */
+    uint8_t extra_index;   /* the number of the `demands` that it tests, from 1; 0: none */
+    uint8_t iteration;     /* in `for each X`: the node that X is, from 1; else 0 */
     uint32_t line, column; /* of the statement, from 1 */
     struct statement statement;
 };
@@ -50,34 +50,35 @@ struct scenario_line {
 /* Has a run of so many nodes this line?  `for each X` is written out for all of A to J, because the
  * number of nodes may be overridden. */
 static inline bool scenario_line_exists(const struct scenario_line *line, uint8_t nodes) {
-    return line->turn <= nodes;
+    return line->iteration <= nodes;
 }
 
 /* The reason of a verdict if all that failed are expectations below a `demands`. */
-#define EXTRA_DEMAND "an extra demand"
-#define ONLY_DEMANDS_FAILED "no violation, but " EXTRA_DEMAND " of this scenario was not met"
+#define EXTRA_REQUIREMENT_TEXT "an extra demand"
+#define ONLY_EXTRAS_FAILED                                                                         \
+    "no violation, but " EXTRA_REQUIREMENT_TEXT " of this scenario was not met"
 
 /* What the `expect` lines directly below `demands` ask beyond what every correct election gives. */
-struct demand {
-    int below;                /* how many timed lines come before it */
+struct extra_requirement {
+    int first_index;          /* how many timed lines come before it */
     uint32_t line, last_line; /* its text may go on over several lines */
-    char text[DEMAND_BYTES];
+    char text[EXTRA_REQUIREMENT_BYTES];
 };
 
-/* It is large: keep it off the stack.  `program` and `beside` are stored as written; the caller
+/* It is large: keep it off the stack.  `program` and `comparison` are stored as written; the caller
  * must check that they name only programs of the gallery. */
 struct scenario {
     struct settings header;
     bool is_built_in;    /* set by whoever loads it: the user has not chosen its limits */
     uint64_t text_hash;  /* of its source text; also set by whoever loads it */
     uint32_t needs_line; /* 0: there is no `needs` */
-    char needs[NEEDS_BYTES], suits[NEEDS_BYTES]; /* the texts of these lines, or "" */
-    uint32_t program_column;                     /* of the name after `program` */
-    uint32_t beside_line, beside_column;         /* of the text after `beside`; 0: none */
-    char beside[BESIDE_BYTES];
+    char needs[NEEDS_BYTES], intended_for[NEEDS_BYTES]; /* the texts of these lines, or "" */
+    uint32_t program_column;                            /* of the name after `program` */
+    uint32_t comparison_line, comparison_column; /* of the text after `comparison`; 0: none */
+    char comparison[COMPARISON_BYTES];
     uint32_t requires_line[REQUIREMENT_COUNT]; /* where each is required; 0: it is not */
-    int demand_count;
-    struct demand demand[DEMANDS_MAX];
+    int extra_count;
+    struct extra_requirement extras[EXTRA_REQUIREMENTS_MAX];
     int count;
     struct scenario_line line[SCENARIO_LINES_MAX];
 };
@@ -90,14 +91,14 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
 
 /* Checks the lines against the subject, its setup, the nodes and their kinds in a run, and reads
  * nothing else of its header.  Stores up to `max` errors, and returns how many. */
-int scenario_suits(const struct scenario *self, const struct trace_header *run,
-                   struct statement_error *errors, int max);
+int scenario_validate(const struct scenario *self, const struct trace_header *header,
+                      struct statement_error *errors, int max);
 
 /* Adds the statement of a line in the first turn of a `for each X` of `count` lines, with its X. */
-void scenario_add_repeated(const struct scenario_line *line, int count, struct text *out);
+void scenario_add_loop_statement(const struct scenario_line *line, int count, struct text *out);
 
 /* Returns a bit for each property whose violation some line asks of this subject. */
-uint32_t scenario_expected(const struct scenario *self, const struct subject *subject);
+uint32_t scenario_expected_violations(const struct scenario *self, const struct subject *subject);
 
 /* Is its last line an `end` that this subject does not skip? */
 bool scenario_has_end(const struct scenario *self, const struct subject *subject);
@@ -109,7 +110,7 @@ int scenario_count_expectations(const struct scenario_line *lines, int count,
 
 /* Returns the programs that may exit on their own: some line asks for them to be `down`, and
  * none kills them or shuts them down. */
-struct node_set scenario_may_end(const struct scenario *self);
+struct node_set scenario_expected_exits(const struct scenario *self);
 
 /* Returns the length of the page of consecutive `say` lines that begins at lines[from]; 1 for any
  * other statement.  The lines of a page are adjacent in the file, and have no delay. */

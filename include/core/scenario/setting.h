@@ -35,7 +35,7 @@
       "how long to wait for a hop's acknowledgement, TH")                                          \
     X(DRIFT, AT(timers.drift_ppm), OTHER, "drift", 0, "PPM",                                       \
       "how far clock rates may be off, in parts per million, rho")                                 \
-    X(BREAK, AT(broken), OTHER, "break", 0, "RULE",                                                \
+    X(BREAK, AT(broken_rules), OTHER, "break", 0, "RULE",                                          \
       "break a rule of the election (ringleader list rules)")                                      \
     X(ENGINE, AT(engine), CHOICE, "engine", 0, "ENGINE", "threads, or sim, the simulator")         \
     X(RING, AT(ring), OTHER, "ring", 0, "ORDER",                                                   \
@@ -63,32 +63,32 @@ enum setting {
 #define X(symbol, ...) SETTING_##symbol,
     SETTINGS(X)
 #undef X
-        SETTING_OWN,  /* the first of those that subjects add: see scenario/subject_settings.h */
-    SETTINGS_MAX = 64 /* a uint64_t has a bit for each */
+        SETTING_CUSTOM, /* the first of those that subjects add: see scenario/subject_settings.h */
+    SETTINGS_MAX = 64   /* a uint64_t has a bit for each */
 };
 
 #define SETTING_BIT(symbol) (UINT64_C(1) << SETTING_##symbol)
 
 /* Those that only the built-in election has, that only programs have, and that subjects add. */
-#define SETTINGS_OF_ELECTION                                                                       \
+#define SETTINGS_BUILT_IN_ONLY                                                                     \
     (SETTING_BIT(QUORUM) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) |                           \
      SETTING_BIT(VOTE_TIMEOUT) | SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) |       \
      SETTING_BIT(BREAK) | SETTING_BIT(UNSAFE) | SETTING_BIT(DRIFT))
-#define SETTINGS_OF_PROGRAMS (SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS))
-#define SETTINGS_OF_SUBJECTS (~(SETTING_BIT(OWN) - 1))
+#define SETTINGS_PROGRAMS_ONLY (SETTING_BIT(NAMES) | SETTING_BIT(LEADER_SENDS))
+#define SETTINGS_CUSTOM_MASK (~(SETTING_BIT(CUSTOM) - 1))
 
 /* The common settings that are rare, and have no option of their own. */
-#define SETTINGS_BEHIND_SET                                                                        \
-    ((SETTINGS_OF_ELECTION & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(LEASE))) |   \
+#define SETTINGS_WITHOUT_OPTION                                                                    \
+    ((SETTINGS_BUILT_IN_ONLY & ~(SETTING_BIT(QUORUM) | SETTING_BIT(BREAK) | SETTING_BIT(LEASE))) | \
      SETTING_BIT(HOP) | SETTING_BIT(RING) | SETTING_BIT(LEADER_SENDS) | SETTING_BIT(VOTERS))
 
 /* Those that the built-in election has no use for: its nodes have letters and all vote, its leases
  * may never overlap, and its stability is always checked. */
-#define SETTINGS_OF_COMMANDS                                                                       \
-    (SETTINGS_OF_PROGRAMS | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
+#define SETTINGS_EXTERNAL_ONLY                                                                     \
+    (SETTINGS_PROGRAMS_ONLY | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
 
 /* The common settings that change what a scenario checks, and so are never skipped. */
-#define SETTINGS_OF_VERDICT                                                                        \
+#define SETTINGS_AFFECTING_VERDICT                                                                 \
     (SETTING_BIT(BREAK) | SETTING_BIT(OVERLAP) | SETTING_BIT(VOTERS) | SETTING_BIT(STABLE))
 
 struct ring_order {
@@ -98,13 +98,13 @@ struct ring_order {
 };
 
 struct settings {
-    uint64_t given;              /* a bit per enum setting; the others have their defaults */
+    uint64_t specified;          /* a bit per enum setting; the others have their defaults */
     uint32_t line[SETTINGS_MAX]; /* where a scenario gave it; 0: none did */
     uint8_t nodes;
     enum quorum_policy quorum;
     uint64_t seed;
     struct timers timers; /* 0: derived from the others */
-    struct rule_set broken;
+    struct rule_set broken_rules;
     bool break_none; /* `break none`: rules broken by earlier settings are restored */
     enum engine_kind engine;
     struct ring_order ring;
@@ -131,29 +131,29 @@ enum setting_type {
 };
 
 struct setting_info {
-    const char *word, *argument, *help;
+    const char *name, *argument, *help;
     enum setting_type type;
-    size_t offset, bytes; /* of its value: SETTING_MEMBER() or SETTING_OWN_MEMBER() */
+    size_t offset, bytes; /* of its value: SETTING_MEMBER() or SETTING_PRIVATE_MEMBER() */
 
     /* The rest is optional, unless the type needs it. */
-    bool is_option;           /* it is given as --WORD, and not through --set */
-    char letter;              /* of the short option */
-    const char *heading;      /* under which `list settings` has it */
-    const char *const *words; /* ends with NULL */
+    bool is_option;             /* it is given as --WORD, and not through --set */
+    char letter;                /* of the short option */
+    const char *heading;        /* under which `list settings` has it */
+    const char *const *choices; /* ends with NULL */
     bool (*read)(struct reader *in, struct settings *out);
     void (*print)(const struct settings *settings, struct text *out); /* a blank before each word */
     const char *expected; /* what a VALUE_COMMAND names, if that is no program */
     /* The error for a file that has it where it may not: always if the type says so, and else with
      * a subject that does not take it.  Without one, the message is a general one. */
-    const char *refusal;
+    const char *unsupported_message;
     const char *property; /* the name of a property that only this setting can require */
 };
 
 #define SETTING_MEMBER(member)                                                                     \
     .offset = offsetof(struct settings, member), .bytes = sizeof((struct settings *)0)->member
-/* A member of the `type` that a subject keeps in programs.own. */
-#define SETTING_OWN_MEMBER(type, member)                                                           \
-    .offset = offsetof(struct settings, programs.own) + offsetof(type, member),                    \
+/* A member of the `type` that a subject keeps in programs.private_data. */
+#define SETTING_PRIVATE_MEMBER(type, member)                                                       \
+    .offset = offsetof(struct settings, programs.private_data) + offsetof(type, member),           \
     .bytes = sizeof((type *)0)->member
 
 /* Returns the number of settings, those of all subjects included. */
@@ -161,16 +161,16 @@ unsigned settings_count(void);
 /* Returns the row of a setting, which must be below that number. */
 const struct setting_info *setting_row(enum setting setting);
 /* Returns the SETTING_BIT()s of all settings that apply to this subject. */
-uint64_t settings_taken_by(const struct subject *subject);
+uint64_t settings_supported_by(const struct subject *subject);
 /* Returns the SETTING_BIT()s of those that no file may give, but for the program. */
-uint64_t settings_of_command_line(void);
+uint64_t settings_command_line_only(void);
 
 /* Does each value count if the setting is given several times? */
 bool setting_is_repeatable(enum setting setting);
 
 /* Was this setting chosen, rather than left at its default? */
 static inline bool settings_have(const struct settings *self, enum setting setting) {
-    return (self->given >> setting & 1u) != 0;
+    return (self->specified >> setting & 1u) != 0;
 }
 
 /* Does anything follow `--`?  It may be the name of a subject. */
@@ -179,19 +179,19 @@ static inline bool settings_have_command(const struct settings *self) {
 }
 
 /* Returns the setting's name in files and options, such as "hop-timeout". */
-const char *setting_word(enum setting setting);
+const char *setting_name(enum setting setting);
 /* Returns what stands before that name on the command line: "--" or "--set ". */
 const char *setting_prefix(enum setting setting);
-enum { SETTING_WORDS_MAX = RULE_COUNT + 1 };
+enum { SETTING_CHOICES_MAX = RULE_COUNT + 1 };
 /* Lists the values of a setting that is a choice of words.  Returns how many; 0 for the others.
  * They are in the order of their enum. */
-int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]);
+int setting_choices(enum setting setting, const char *choices[SETTING_CHOICES_MAX]);
 
 /* Sets the defaults; no setting counts as given. */
 void settings_init(struct settings *self);
 
 /* Fills *out with all settings of a run, so that the defaults of a later version do not matter. */
-void settings_of_run(const struct trace_header *header, struct settings *out);
+void settings_from_header(const struct trace_header *header, struct settings *out);
 /* Sets one from an option's value, in which `+` may stand for a blank.  Repeatable ones add up. The
  * PROGRAM `none` is the built-in election.  Only the user may choose a shell command: a scenario
  * file may come from anywhere. */
@@ -200,11 +200,11 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
 /* Starts from the defaults and reads `quorum=none,break=hop-skip+give-way` or `quorum none, lease
  * 2s`. `program=` takes the rest of the line, commas included. */
 bool settings_parse(struct settings *self, const char *line, struct statement_error *error);
-/* Overrides with all that `over` gives.  Broken rules add up, unless it has `break none`. */
-void settings_override(struct settings *self, const struct settings *over);
+/* Overrides with all that `overrides` gives.  Broken rules add up, unless it has `break none`. */
+void settings_override(struct settings *self, const struct settings *overrides);
 
 /* Takes back a setting whose default is zero. */
-void settings_forget(struct settings *self, enum setting setting);
+void settings_unset(struct settings *self, enum setting setting);
 
 /* Checks that `ring` names exactly the nodes that there are.  If not, it returns false and fills
  * in *error. */

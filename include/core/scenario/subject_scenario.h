@@ -1,7 +1,7 @@
 /* What scenarios can ask of a subject.
  *
  * A scenario is parsed before its subject is known, so the parser takes the commands and conditions
- * of all subjects.  statement_suits() then refuses those that the subject of the run lacks. */
+ * of all subjects.  statement_validate() then refuses those that the subject of the run lacks. */
 #pragma once
 
 #include <stdbool.h>
@@ -48,29 +48,30 @@ struct condition_query {
 };
 
 /* What is known of a condition that has not come true. */
-enum condition_outlook {
-    OUTLOOK_OPEN,
-    OUTLOOK_VACUOUS, /* it tests nothing so far, so it is not met even if it holds */
-    OUTLOOK_FAILING, /* more time will not help, but its details are still to come */
-    OUTLOOK_LOST,    /* it fails at once */
+enum condition_forecast {
+    FORECAST_UNDECIDED,
+    FORECAST_VACUOUS, /* it tests nothing so far, so it is not met even if it holds */
+    FORECAST_FAILING, /* more time will not help, but its details are still to come */
+    FORECAST_FAILED,  /* it fails at once */
 };
 
-/* How one of a subject's own conditions is judged.  It needs either `holds` or `look`. */
-struct condition_judge {
+/* How one of a subject's own conditions is judged.  It needs either `holds` or `poll`. */
+struct condition_evaluator {
     /* Is called when its line begins.  Returns true if the command in *out has to be given. */
     bool (*prepare)(const struct condition_query *query, struct condition_watch *watch,
                     struct command *out);
-    /* Is it true at this instant?  It may set watch->again_us. */
+    /* Is it true at this instant?  It may set watch->recheck_us. */
     bool (*holds)(const struct condition_query *query, struct condition_watch *watch);
-    /* All of condition_look(), for what is known only in hindsight. */
-    int64_t (*look)(const struct condition_query *query, struct condition_watch *watch);
-    enum condition_outlook (*outlook)(const struct condition_query *query,
-                                      const struct condition_watch *watch);
-    /* Adds why it is not met: "; ..." after who leads, or with EXPLAINS_ITSELF the whole reason. */
+    /* All of condition_poll(), for what is known only in hindsight. */
+    int64_t (*poll)(const struct condition_query *query, struct condition_watch *watch);
+    enum condition_forecast (*forecast)(const struct condition_query *query,
+                                        const struct condition_watch *watch);
+    /* Adds why it is not met: "; ..." after who leads, or with HAS_CUSTOM_EXPLANATION the whole
+     * reason. */
     void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
                     struct text *out);
-    /* See condition_decided(). */
-    void (*decided)(const struct condition_query *query, struct condition_watch *watch);
+    /* See condition_on_decided(). */
+    void (*on_decided)(const struct condition_query *query, struct condition_watch *watch);
 };
 
 /* For a subject that measures what `outage below` and `no split brain` otherwise take from roles.
@@ -80,7 +81,7 @@ struct condition_meter {
     bool (*request)(const struct state *state, struct command *out);
     /* Is all known that happened until watch->begun_us?  It may set when to look again. */
     bool (*has_caught_up)(const struct condition_query *query, const struct condition_watch *watch,
-                          int64_t *again_us);
+                          int64_t *recheck_us);
     /* `request` needs these two, which tell its result.  The second adds "; ...". */
     struct outage (*longest_outage)(const struct state *state, int64_t from_us, int64_t now_us);
     void (*explain)(const struct condition_query *query, const struct condition_watch *watch,
@@ -108,28 +109,28 @@ struct subject_scenario {
     struct feature_support {
         bool is_supported;
         /* If it is not: why.  If it is: the hint for subjects that lack it and give no reason. */
-        const char *refusal;
+        const char *unsupported_message;
     } features[FEATURE_COUNT];
     /* Its own conditions.  The table ends with a row of zeroes; subjects may share one. */
     const struct condition_info *conditions;
     /* Its own rows of the table of faults, likewise. */
-    const struct fault_form *faults;
+    const struct fault_template *faults;
     /* What runs of other subjects say to its own properties, and to rows without a `refusal`. */
-    const char *refusal;
+    const char *unsupported_message;
     /* Checks a statement that passes all of the above against the setup of one run. */
-    bool (*suits)(const struct statement *statement, const struct trace_header *run,
-                  struct statement_error *error);
+    bool (*validate)(const struct statement *statement, const struct trace_header *header,
+                     struct statement_error *error);
     /* Returns why a run does not meet a requirement (static storage), or NULL if it may. */
-    const char *(*why_unmet)(enum requirement requirement, const struct trace_header *run);
+    const char *(*unmet_reason)(enum requirement requirement, const struct trace_header *header);
     /* Offers the words that depend on that setup, after completion_find() for a statement. */
-    void (*complete)(struct completion_words *words, const struct trace_header *run,
+    void (*complete)(struct completions *completions, const struct trace_header *header,
                      const char *text, size_t cursor);
 
     /* ---- when a command has taken effect; it has both of these or neither ---- */
 
     /* Returns the nodes that will answer it with one of the subject's own events. */
-    struct node_set (*answering)(const struct command *command, const struct state *state);
-    bool (*is_answer)(const struct command *command, const struct event *event);
+    struct node_set (*responding_nodes)(const struct command *command, const struct state *state);
+    bool (*is_response)(const struct command *command, const struct event *event);
 
     /* ---- how conditions are judged ---- */
 
@@ -150,7 +151,7 @@ static inline const struct subject_scenario *subject_scenario_of(const struct su
 const struct condition_info *subjects_condition(int nth);
 
 /* Returns why a subject lacks a feature, in static storage, or NULL if it has it. */
-const char *subject_lacks_feature(const struct subject *subject, enum feature feature);
+const char *subject_missing_feature_reason(const struct subject *subject, enum feature feature);
 /* These fill in *error if the answer is no. */
 bool subject_has_command(const struct subject *subject, const struct command *command,
                          struct statement_error *error);

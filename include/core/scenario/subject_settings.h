@@ -11,17 +11,17 @@
 
 struct subject_settings {
     /* The table ends with a row of zeroes, and neighbours in the list of subjects may share one.
-     * Rows are numbered from SETTING_OWN on, in the order of that list. */
+     * Rows are numbered from SETTING_CUSTOM on, in the order of that list. */
     const struct setting_info *rows;
     /* SETTING_BIT()s of the common settings and shared rows that it does not take. */
-    uint64_t lacks;
-    /* Those of SETTINGS_OF_ELECTION that it takes, too. */
-    uint64_t shares;
+    uint64_t excluded;
+    /* Those of SETTINGS_BUILT_IN_ONLY that it takes, too. */
+    uint64_t included;
     /* What it is and how to ask for it.  This completes "--OPTION is only for ...". */
     const char *usage;
 
-    /* Corrects what settings_of_run() has copied from a header, where the two differ. */
-    void (*of_run)(struct settings *settings);
+    /* Corrects what settings_from_header() has copied from a header, where the two differ. */
+    void (*adjust_from_header)(struct settings *settings);
     /* Continues the words that follow "default" in the help of any setting.  With `is_replaced`,
      * the command has a default of its own. */
     void (*add_default)(enum setting setting, bool is_replaced, struct text *out);

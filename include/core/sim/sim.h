@@ -22,27 +22,27 @@ enum { SIM_FRAMES_MAX = 2048 }; /* on their way; more are dropped as `full` */
 
 /* A frame on its way.  A paused node may have a thousand waiting, so only the first of each link
  * is in its node's list; the others are chained behind it. */
-struct sim_flight {
+struct sim_entry {
     struct frame frame;
-    uint64_t number;                    /* in the order of sending */
-    int64_t due_us;                     /* in its node's list: the frame's, or never while held */
-    struct sim_flight *previous, *next; /* in its node's list; `next` also in the free list */
-    struct sim_flight *before, *after;  /* on its link, since that was last cut */
+    uint64_t seq;                      /* in the order of sending */
+    int64_t due_us;                    /* in its node's list: the frame's, or never while held */
+    struct sim_entry *previous, *next; /* in its node's list; `next` also in the free list */
+    struct sim_entry *link_previous, *link_next; /* on its link, since that was last cut */
 };
 
 struct sim {
-    struct ring ring;
-    struct rng rng;                                         /* draws the faults of messages */
-    int64_t time_us[NODES_MAX], leader_write_us[NODES_MAX]; /* cached by sim_schedule() */
+    struct network network;
+    struct rng rng;                                          /* draws the faults of messages */
+    int64_t timer_us[NODES_MAX], leader_write_us[NODES_MAX]; /* cached by sim_schedule() */
     struct node_set writers;   /* the nodes with a leader write scheduled */
     struct node_set receivers; /* the nodes with a frame on its way to them */
     uint64_t sent;
-    uint32_t frame_count;                          /* on their way */
-    struct sim_flight *first[NODES_MAX];           /* [to]: its list, by due time */
-    struct sim_flight *end[NODES_MAX];             /* the last of that list */
-    struct sim_flight *last[NODES_MAX][NODES_MAX]; /* [from][to], without reordered ones */
-    struct sim_flight *free;                       /* each keeps its frame until it is reused */
-    struct sim_flight flight[SIM_FRAMES_MAX];
+    uint32_t frame_count;                              /* on their way */
+    struct sim_entry *head[NODES_MAX];                 /* [to]: its list, by due time */
+    struct sim_entry *tail[NODES_MAX];                 /* the last of that list */
+    struct sim_entry *link_tail[NODES_MAX][NODES_MAX]; /* [from][to], without reordered ones */
+    struct sim_entry *free_list;                       /* each keeps its frame until it is reused */
+    struct sim_entry entries[SIM_FRAMES_MAX];
 };
 
 /* Sets up a ring at time 0, with all nodes dead.  *self must not move afterwards. */
@@ -64,7 +64,7 @@ int64_t sim_next_us(const struct sim *self);
 void sim_command(struct sim *self, const struct command *command, struct event_sink *sink);
 
 /* Tells the nodes that no more commands will come: see node_kind.idle. */
-void sim_rest(struct sim *self, struct event_sink *sink);
+void sim_notify_idle(struct sim *self, struct event_sink *sink);
 
 /* ---- for kinds of node ---- */
 
@@ -72,19 +72,19 @@ void sim_rest(struct sim *self, struct event_sink *sink);
  * have changed outside sim_step() and sim_command(). */
 void sim_schedule(struct sim *self, uint8_t node);
 
-/* ring_kill(), after dropping the frames that are due for the node.  Later ones stay on their
+/* network_kill(), after dropping the frames that are due for the node.  Later ones stay on their
  * way. */
 void sim_kill(struct sim *self, uint8_t node);
 
 /* The ring's transport: puts a copy of the frame on its way.  Returns false if there is no
  * space. */
-bool sim_carry(struct ring *ring, const struct frame *frame);
+bool sim_enqueue(struct network *network, const struct frame *frame);
 
 /* The `links_changed` of a kind whose links can be held. */
-void sim_links_changed(struct ring *ring, const struct command *command);
+void sim_links_changed(struct network *network, const struct command *command);
 
 /* Frees all flights, without events. */
-void sim_forget_frames(struct sim *self);
+void sim_clear_frames(struct sim *self);
 
 /* ---- driven by the model checker instead of the clock ---- */
 
@@ -93,11 +93,11 @@ void sim_forget_frames(struct sim *self);
 bool sim_deliver(struct sim *self, uint64_t id);
 
 /* Drops the frame with this id at `node`.  Returns false if it is not on its way. */
-bool sim_lose(struct sim *self, uint64_t id, uint8_t node, enum drop_reason reason);
+bool sim_drop(struct sim *self, uint64_t id, uint8_t node, enum drop_reason reason);
 
 /* Sends another copy of the frame with this id, due now.  Returns the copy's id, or 0 if there is
  * no such frame. */
-uint64_t sim_copy(struct sim *self, uint64_t id);
+uint64_t sim_duplicate(struct sim *self, uint64_t id);
 
 /* Fires the node's timer now. */
-void sim_time(struct sim *self, uint8_t node);
+void sim_fire_timer(struct sim *self, uint8_t node);

@@ -20,7 +20,7 @@ struct busy {
 /* A time limit that was missed. */
 struct missed_limit {
     int64_t from_us, until_us; /* the time that was allowed */
-    int64_t lasted_us;         /* until when the trouble was seen to go on; 0: not at all */
+    int64_t overrun_until_us;  /* until when the trouble was seen to go on; 0: not at all */
     bool has_ended;            /* it was seen to end then */
 };
 
@@ -30,7 +30,7 @@ void busy_event(struct busy *self, const struct event *event);
  * while programs start, counts only if from_us is negative. */
 int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_us);
 /* Is so much waiting enough to have changed a time of this length? */
-bool busy_changes_time(int64_t waited_us, int64_t length_us);
+bool busy_is_significant(int64_t waited_us, int64_t length_us);
 /* Can the waiting explain the miss?  Only if it is at least as long, from the start of the limit to
  * the end of the trouble.  A miss whose end was not seen counts as half of the limit or more. */
 bool busy_explains(const struct busy *self, const struct missed_limit *miss);

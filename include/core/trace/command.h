@@ -1,8 +1,8 @@
 /* Commands: statements of a scenario, with `leader` and the like resolved to names.
  *
- * To add a fault, add a row to COMMANDS, and its effect to ring_command() in network/network.c or,
- * if it cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands: parser,
- * help, completion, traces and every engine follow from the row.
+ * To add a fault, add a row to COMMANDS, and its effect to network_command() in network/network.c
+ * or, if it cuts links, to is_cut_after() in trace/cuts.c.  Nothing else lists the commands:
+ * parser, help, completion, traces and every engine follow from the row.
  */
 #pragma once
 
@@ -17,7 +17,7 @@
 
 /* What follows a command's word. */
 enum command_shape {
-    SHAPE_WHO,      /* WHO… */
+    SHAPE_NODES,    /* WHO… */
     SHAPE_GROUPS,   /* G | G [| G…] */
     SHAPE_HEAL,     /* nothing, or as SHAPE_CUT */
     SHAPE_CUT,      /* WHO WHO, or WHO > WHO */
@@ -30,7 +30,7 @@ enum command_shape {
     SHAPE_MESSAGE,  /* WHO… {…} */
     SHAPE_PLAIN,    /* nothing */
     SHAPE_TEXT,     /* the rest of the line */
-    SHAPE_OWN,      /* what the functions of its row read and print */
+    SHAPE_CUSTOM,   /* what the functions of its row read and print */
 };
 
 enum command_trait {
@@ -46,33 +46,33 @@ enum command_trait {
 
 /* symbol, word, shape, traits, syntax, help */
 #define COMMANDS(X)                                                                                \
-    X(KILL, "kill", SHAPE_WHO, NEEDS_LIVE_NODE, "kill WHO... [mid-answer]",                        \
+    X(KILL, "kill", SHAPE_NODES, NEEDS_LIVE_NODE, "kill WHO... [mid-answer]",                      \
       "the node stops at once, as in a power loss; with mid-answer, a program is killed between "  \
       "two lines "                                                                                 \
       "of an answer: not always the next, never one of a single line, mostly one that stores")     \
-    X(CRASH, "crash", SHAPE_WHO, NEEDS_LIVE_NODE, "crash WHO...",                                  \
+    X(CRASH, "crash", SHAPE_NODES, NEEDS_LIVE_NODE, "crash WHO...",                                \
       "a real system's processes get SIGKILL, and the kernel closes their connections; for other " \
       "nodes it is `kill`")                                                                        \
-    X(WIPE, "wipe", SHAPE_WHO, 0, "wipe WHO...",                                                   \
+    X(WIPE, "wipe", SHAPE_NODES, 0, "wipe WHO...",                                                 \
       "the node's next start finds an empty disk; a node that runs goes on until it is stopped")   \
-    X(REVIVE, "revive", SHAPE_WHO, ENDS_FAULT, "revive WHO...",                                    \
+    X(REVIVE, "revive", SHAPE_NODES, ENDS_FAULT, "revive WHO...",                                  \
       "the node starts again with what it had stored, unless that was wiped")                      \
-    X(PAUSE, "pause", SHAPE_WHO, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                   \
+    X(PAUSE, "pause", SHAPE_NODES, NEEDS_LIVE_NODE, "pause WHO... [before-write]",                 \
       "the node does nothing until it resumes; with before-write, it pauses between its next "     \
       "check of the lease and its write")                                                          \
-    X(RESUME, "resume", SHAPE_WHO, ENDS_FAULT, "resume WHO...", "a paused node continues")         \
-    X(RESIGN, "resign", SHAPE_WHO, HAS_TARGET | NEEDS_LIVE_NODE, "resign WHO... [to WHO]",         \
+    X(RESUME, "resume", SHAPE_NODES, ENDS_FAULT, "resume WHO...", "a paused node continues")       \
+    X(RESIGN, "resign", SHAPE_NODES, HAS_TARGET | NEEDS_LIVE_NODE, "resign WHO... [to WHO]",       \
       "the leader gives up its role; a program is asked to, a real system does a switchover")      \
     X(TELL, "tell", SHAPE_MESSAGE, NEEDS_LIVE_NODE, "tell WHO... {\"type\": ...}",                 \
       "send a program a message from ringleader; what it does then is up to it")                   \
     X(PARTITION, "partition", SHAPE_GROUPS, CUTS_LINKS, "partition WHO... | WHO... [| ...]",       \
       "only nodes in the same group reach each other; nodes not named form one more group")        \
-    X(ISOLATE, "isolate", SHAPE_WHO, CUTS_LINKS, "isolate WHO...",                                 \
+    X(ISOLATE, "isolate", SHAPE_NODES, CUTS_LINKS, "isolate WHO...",                               \
       "the node is partitioned from all others")                                                   \
-    X(UNPLUG, "unplug", SHAPE_WHO, CUTS_LINKS, "unplug WHO... [ifdown]",                           \
+    X(UNPLUG, "unplug", SHAPE_NODES, CUTS_LINKS, "unplug WHO... [ifdown]",                         \
       "a real system's network interface loses its carrier, or with ifdown its addresses, "        \
       "too; other nodes are just isolated")                                                        \
-    X(PLUG, "plug", SHAPE_WHO, ENDS_FAULT, "plug WHO...",                                          \
+    X(PLUG, "plug", SHAPE_NODES, ENDS_FAULT, "plug WHO...",                                        \
       "ends `unplug`, but no partition or cut")                                                    \
     X(HEAL, "heal", SHAPE_HEAL, ENDS_FAULT, "heal [WHO [>] WHO]",                                  \
       "all links work again, or those between two nodes")                                          \
@@ -96,7 +96,7 @@ enum command_trait {
     X(DISK, "disk", SHAPE_DISK, 0, "disk WHO... slow DUR|fails|full|hangs|works",                  \
       "a node's disk is slow (a program waits this long for each `store`), fails, is full (with "  \
       "full \"TEXT\" only for such paths), hangs, or works again")                                 \
-    X(SHUTDOWN, "shutdown", SHAPE_WHO, NEEDS_LIVE_NODE, "shutdown WHO...",                         \
+    X(SHUTDOWN, "shutdown", SHAPE_NODES, NEEDS_LIVE_NODE, "shutdown WHO...",                       \
       "graceful shutdown of a node of a real system, with SIGTERM")                                \
     X(NOTE, "note", SHAPE_TEXT, IS_PASSIVE, "note TEXT", "add a remark to the trace")
 
@@ -104,7 +104,7 @@ enum command_kind {
 #define X(symbol, ...) COMMAND_##symbol,
     COMMANDS(X)
 #undef X
-        COMMAND_OWN, /* one of those that a subject adds; command.own_info tells which */
+        COMMAND_CUSTOM, /* one of those that a subject adds; command.custom_info tells which */
     COMMAND_COUNT
 };
 
@@ -116,19 +116,20 @@ extern const struct command_info {
     enum command_shape shape;
     unsigned traits;
 
-    /* Only for SHAPE_OWN: read and print what follows the word. */
-    bool (*read)(struct reader *in, struct command *out, struct unresolved *open);
-    void (*print)(const struct command *command, const struct unresolved *open, struct text *out);
+    /* Only for SHAPE_CUSTOM: read and print what follows the word. */
+    bool (*read)(struct reader *in, struct command *out, struct unresolved *unresolved);
+    void (*print)(const struct command *command, const struct unresolved *unresolved,
+                  struct text *out);
 
     /* Only for a subject's own; both may be NULL. */
-    const char *refusal; /* what a run of another subject says to it */
+    const char *unsupported_text; /* what a run of another subject says to it */
     /* After a `revive`, is it a further step of that repair?  See scenario/anchor.h. */
     bool (*completes_revive)(const struct command *command);
-} command_info[COMMAND_OWN];
+} command_info[COMMAND_CUSTOM];
 
 /* What a note means to the run.  Its text is only for people.  A scenario can only make remarks. */
 enum note_kind {
-    NOTE_REMARK,
+    NOTE_PLAIN,
     NOTE_WARNING,   /* the last one is repeated with the verdict */
     NOTE_GAVE_UP,   /* the run stops waiting for its nodes, and the text is its result */
     NOTE_SEPARATED, /* a run that has given up cuts the links between its leaders */
@@ -142,19 +143,19 @@ extern const struct note_info {
 } note_info[NOTE_KIND_COUNT];
 
 enum { NOTE_BYTES = 176, DRIFT_STATEMENT_PPM_MAX = 900000 };
-enum { SOUGHT_BYTES = 80 }; /* in quotes it may be twice as long, and must fit into an event */
+enum { SEARCH_TEXT_BYTES = 80 }; /* in quotes it may be twice as long, and must fit into an event */
 #define CLOCK_OFFSET_MAX_US (20000 * US_PER_DAY) /* no clock goes back before 1970 */
 
 /* The comment at each member begins with the kinds (COMMAND_...) or the shapes that have it. */
 struct command {
     enum command_kind kind;
-    struct node_set who;    /* all shapes that have WHO… first */
+    struct node_set nodes;  /* all shapes that have WHO… first */
     struct node_set target; /* see HAS_TARGET and HAS_PEERS */
     union {
-        bool says_on;      /* it is written with its target first: "C on A" */
-        bool before_write; /* PAUSE: between the next check of the lease and the write */
-        bool mid_answer;   /* KILL: between two lines of a program's next answer */
-        bool is_ifdown;    /* UNPLUG: the interface loses its addresses and routes */
+        bool is_target_first; /* it is written with its target first: "C on A" */
+        bool before_write;    /* PAUSE: between the next check of the lease and the write */
+        bool mid_response;    /* KILL: between two lines of a program's next answer */
+        bool is_ifdown;       /* UNPLUG: the interface loses its addresses and routes */
     };
     uint8_t from, to;    /* see command_affects_links(): the ends of a link; NODE_NONE: all links */
     bool one_way;        /* CUT, HOLD, HEAL: the link from `to` back to `from` is left alone */
@@ -168,24 +169,25 @@ struct command {
     uint8_t group_count; /* PARTITION: the groups as named, 1..NODES_MAX */
     struct node_set group[NODES_MAX];
     union {
-        char note[NOTE_BYTES];     /* NOTE: its text */
-        char body[NOTE_BYTES];     /* TELL: the body of the message, a JSON object */
-        char volume[SOUGHT_BYTES]; /* DISK that `is_full`: a part of the paths, or "" for all */
+        char note[NOTE_BYTES]; /* NOTE: its text */
+        char body[NOTE_BYTES]; /* TELL: the body of the message, a JSON object */
+        char
+            volume[SEARCH_TEXT_BYTES]; /* DISK that `is_full`: a part of the paths, or "" for all */
         struct {
-            const struct command_info *own_info; /* OWN: its row in the subject's table */
-            OWN_ROOM(160);
+            const struct command_info *custom_info; /* OWN: its row in the subject's table */
+            PRIVATE_STORAGE(160);
         };
     };
 };
 
 /* Does it take effect only later, in the middle of a write or of an answer? */
-static inline bool command_is_midway(const struct command *command) {
+static inline bool command_is_deferred(const struct command *command) {
     return (command->kind == COMMAND_PAUSE && command->before_write) ||
-           (command->kind == COMMAND_KILL && command->mid_answer);
+           (command->kind == COMMAND_KILL && command->mid_response);
 }
 /* Returns the row that describes the command's kind. */
 static inline const struct command_info *command_info_of(const struct command *command) {
-    return command->kind == COMMAND_OWN ? command->own_info : &command_info[command->kind];
+    return command->kind == COMMAND_CUSTOM ? command->custom_info : &command_info[command->kind];
 }
 static inline bool command_has(const struct command *command, enum command_trait trait) {
     return (command_info_of(command)->traits & trait) != 0;
@@ -236,7 +238,7 @@ int64_t command_clock_offset_us(const struct command *command, int64_t offset_us
 bool command_warn(const struct command *command, uint32_t bound_ppm, struct text *out);
 
 /* What WHO can be besides names: symbol, word, help */
-#define WHO_WORDS(X)                                                                               \
+#define SELECTORS(X)                                                                               \
     X(LEADER, "leader", "who leads now")                                                           \
     X(FOLLOWER, "follower", "the first node after the leader that runs and reaches it now")        \
     X(NEXT, "next", "the node after the leader")                                                   \
@@ -254,72 +256,77 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
     X(PROXY, "proxy", "likewise, the proxies")                                                     \
     X(ALL, "all", "every node")
 
-enum who {
-#define X(symbol, word, help) WHO_##symbol,
-    WHO_WORDS(X)
+enum selector {
+#define X(symbol, word, help) SELECTOR_##symbol,
+    SELECTORS(X)
 #undef X
-    WHO_COUNT
+    SELECTOR_COUNT
 };
 
-/* Sets of words, with a bit for each enum who. */
+/* Sets of words, with a bit for each enum selector. */
 enum {
-    WHO_STORE_WORDS = 1u << WHO_STORE | 1u << WHO_STORE_LEADER,
+    SELECTORS_STORE = 1u << SELECTOR_STORE | 1u << SELECTOR_STORE_LEADER,
     /* They are in the order of enum kind. */
-    WHO_KIND_WORDS = 1u << WHO_WITNESS | 1u << WHO_MONITOR | 1u << WHO_ARBITER | 1u << WHO_PROXY,
+    SELECTORS_KIND = 1u << SELECTOR_WITNESS | 1u << SELECTOR_MONITOR | 1u << SELECTOR_ARBITER |
+                     1u << SELECTOR_PROXY,
     /* Those that count from a leader; see scenario/anchor.h. */
-    WHO_GROUP_WORDS = 1u << WHO_NEXT | 1u << WHO_OTHERS | 1u << WHO_MINORITY | 1u << WHO_MAJORITY,
+    SELECTORS_GROUP = 1u << SELECTOR_NEXT | 1u << SELECTOR_OTHERS | 1u << SELECTOR_MINORITY |
+                      1u << SELECTOR_MAJORITY,
     /* Those that mean nobody until there has been a leader. */
-    WHO_LEADER_WORDS =
-        WHO_GROUP_WORDS | 1u << WHO_LEADER | 1u << WHO_FOLLOWER | 1u << WHO_OLD_LEADER,
+    SELECTORS_NEED_LEADER = SELECTORS_GROUP | 1u << SELECTOR_LEADER | 1u << SELECTOR_FOLLOWER |
+                            1u << SELECTOR_OLD_LEADER,
 };
 
 /* What is added to a message that `minority` stands for no node. */
-#define WHO_NO_MINORITY ": a `minority` takes three voters; try `old-leader`"
+#define NO_MINORITY_HINT ": a `minority` takes three voters; try `old-leader`"
 
 /* The parts of a statement that are resolved only when it runs; all zero: none. */
 struct unresolved {
-    uint16_t who[NODES_MAX]; /* bits of enum who, for each WHO of the statement in turn */
-    struct duration delay;   /* DELAY, DISK: a duration counted in timers */
+    uint16_t
+        selectors[NODES_MAX]; /* bits of enum selector, for each WHO of the statement in turn */
+    struct duration delay;    /* DELAY, DISK: a duration counted in timers */
 };
 
 /* A command's target or peers are the second WHO, wherever they are written. */
-enum { WHO_INDEX_TARGET = 1 };
-/* Returns the word that stands for a command's target, as a bit of enum who, or 0. */
-static inline uint16_t who_of_target(const struct command *command, const struct unresolved *open) {
-    return command_has(command, HAS_TARGET) ? open->who[WHO_INDEX_TARGET] : 0;
+enum { NODE_LIST_TARGET = 1 };
+/* Returns the word that stands for a command's target, as a bit of enum selector, or 0. */
+static inline uint16_t command_target_selector(const struct command *command,
+                                               const struct unresolved *unresolved) {
+    return command_has(command, HAS_TARGET) ? unresolved->selectors[NODE_LIST_TARGET] : 0;
 }
 /* Has it a target, by name or by such a word? */
 static inline bool command_has_target(const struct command *command,
-                                      const struct unresolved *open) {
-    return !set_is_empty(command->target) || who_of_target(command, open) != 0;
+                                      const struct unresolved *unresolved) {
+    return !set_is_empty(command->target) || command_target_selector(command, unresolved) != 0;
 }
 
-/* Does any WHO have one of these words, which are bits of enum who? */
-bool who_uses(const struct unresolved *open, unsigned words);
+/* Does any WHO have one of these words, which are bits of enum selector? */
+bool selectors_in_use(const struct unresolved *unresolved, unsigned selectors);
 /* Reads one word for nodes that is not among `used`, and returns its bit, or 0 if there is none.
  * `needs_more`: the statement must go on after this WHO.  Then a `store leader` that would be its
  * last argument is read as `store` alone, as in `cut store leader`. */
-uint16_t who_read_word(struct reader *in, unsigned used, bool needs_more);
-/* Reads the i-th WHO of a statement: its names into *names, and its words into `open`.  Returns
- * false if it is empty.  If `open` is NULL, only names are allowed. */
-bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names);
-/* Writes " A C leader".  `words` has a bit for each enum who. */
-void who_print(struct node_set names, uint16_t words, struct text *out);
+uint16_t selector_read(struct reader *in, unsigned used, bool needs_more);
+/* Reads the i-th WHO of a statement: its names into *names, and its words into `unresolved`.
+ * Returns false if it is empty.  If `unresolved` is NULL, only names are allowed. */
+bool node_list_read(struct reader *in, int i, struct unresolved *unresolved,
+                    struct node_set *names);
+/* Writes " A C leader".  `selectors` has a bit for each enum selector. */
+void node_list_print(struct node_set names, uint16_t selectors, struct text *out);
 /* Reads a command.  Returns false if none begins here, and then consumes nothing; or if it is
- * wrong, and then the reader has failed.  If `open` is NULL, nothing may be unresolved. */
-bool command_read(struct reader *in, struct command *out, struct unresolved *open);
-/* Reads "WHO... [to WHO]", or if out->says_on is set "WHO on WHO...".  A name may stand on both
- * sides, because that is what the trace has if `resign leader to B` finds B leading. */
-bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *open);
+ * wrong, and then the reader has failed.  If `unresolved` is NULL, nothing may be unresolved. */
+bool command_read(struct reader *in, struct command *out, struct unresolved *unresolved);
+/* Reads "WHO... [to WHO]", or if out->is_target_first is set "WHO on WHO...".  A name may stand on
+ * both sides, because that is what the trace has if `resign leader to B` finds B leading. */
+bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *unresolved);
 /* Writes the nodes on which a command acts, and its target. */
-void command_print_nodes(const struct command *command, const struct unresolved *open,
+void command_print_nodes(const struct command *command, const struct unresolved *unresolved,
                          struct text *out);
 /* Reads what command_print() writes, for a ring of `nodes`. */
 bool command_parse(const char *string, uint8_t nodes, struct command *out);
 /* The canonical text: names in order, single spaces. */
 void command_print(const struct command *command, struct text *out);
-/* Like command_print(), with the parts in `open` as the user gave them. */
-void command_print_unresolved(const struct command *command, const struct unresolved *open,
+/* Like command_print(), with the parts in `unresolved` as the user gave them. */
+void command_print_unresolved(const struct command *command, const struct unresolved *unresolved,
                               struct text *out);
 /* Like command_print(), but for people: a note begins with the label of its kind. */
 void command_describe(const struct command *command, struct text *out);

@@ -28,7 +28,7 @@ static inline void cuts_init(struct cuts *self, uint8_t nodes) {
 }
 /* Applies a command for which command_changes_cuts() holds; false for any other.  A link that
  * becomes held keeps its generation. */
-bool cuts_command(struct cuts *self, const struct command *command);
+bool cuts_apply(struct cuts *self, const struct command *command);
 /* Are the same links severed and held, and the same nodes unplugged? */
 bool cuts_equal(const struct cuts *self, const struct cuts *other);
 /* Returns the cuts that would remain after `plug all`. */
@@ -38,7 +38,7 @@ static inline bool cuts_reach(const struct cuts *self, uint8_t from, uint8_t to)
     return !set_has(self->blocked[from], to);
 }
 /* Do the messages on this link wait, rather than get lost? */
-static inline bool cuts_hold(const struct cuts *self, uint8_t from, uint8_t to) {
+static inline bool cuts_is_held(const struct cuts *self, uint8_t from, uint8_t to) {
     return set_has(self->held[from], to);
 }
 /* The node and those that have a working link with it in both directions. */

@@ -15,10 +15,10 @@
 #include "core/trace/subject.h"
 
 enum event_trait {
-    OF_RING = 1,      /* it is about all nodes */
-    OF_STEP = 2,      /* a node's response to a message or a timer */
-    IS_ROUTINE = 4,   /* it happens all the time */
-    ENDS_PROCESS = 8, /* of an own event: a process has ended, though its node is up */
+    IS_CLUSTER_WIDE = 1, /* it is about all nodes */
+    IS_STEP_OUTPUT = 2,  /* a node's response to a message or a timer */
+    IS_ROUTINE = 4,      /* it happens all the time */
+    ENDS_PROCESS = 8,    /* of an own event: a process has ended, though its node is up */
 };
 
 /* symbol, JSON name, traits, help */
@@ -27,39 +27,42 @@ enum event_trait {
     X(STOP, "stop", 0, "the node was killed or has ended")                                         \
     X(PAUSE, "pause", 0, "the node was paused")                                                    \
     X(RESUME, "resume", 0, "the paused node resumed")                                              \
-    X(PRE_VOTE, "pre_vote", OF_STEP, "the node started a pre-vote (rule 1)")                       \
-    X(ROLE, "role", OF_STEP, "the node's role or term changed")                                    \
-    X(VOTE, "vote", OF_STEP | IS_ROUTINE, "the node voted; the vote is valid until it expires")    \
-    X(LEASE, "lease", OF_STEP | IS_ROUTINE, "the node was granted or renewed a lease (rule 4)")    \
-    X(FOLLOW, "follow", OF_STEP, "the node acknowledges a leader")                                 \
-    X(RELEASE, "release", OF_STEP,                                                                 \
+    X(PRE_VOTE, "pre_vote", IS_STEP_OUTPUT, "the node started a pre-vote (rule 1)")                \
+    X(ROLE, "role", IS_STEP_OUTPUT, "the node's role or term changed")                             \
+    X(VOTE, "vote", IS_STEP_OUTPUT | IS_ROUTINE,                                                   \
+      "the node voted; the vote is valid until it expires")                                        \
+    X(LEASE, "lease", IS_STEP_OUTPUT | IS_ROUTINE,                                                 \
+      "the node was granted or renewed a lease (rule 4)")                                          \
+    X(FOLLOW, "follow", IS_STEP_OUTPUT, "the node acknowledges a leader")                          \
+    X(RELEASE, "release", IS_STEP_OUTPUT,                                                          \
       "the node's vote expired early: its leader has resigned (rule 9)")                           \
     X(LEADER_WRITE, "leader_write", IS_ROUTINE, "the leader sent a write, while its lease ran")    \
     X(WRITE, "write", 0, "the shared resource answered a leader's write")                          \
-    X(SEND, "send", OF_STEP | IS_ROUTINE, "a message left")                                        \
+    X(SEND, "send", IS_STEP_OUTPUT | IS_ROUTINE, "a message left")                                 \
     X(DELIVER, "deliver", IS_ROUTINE, "a message arrived")                                         \
-    X(DROP, "drop", OF_STEP, "a message was lost, or had no effect")                               \
+    X(DROP, "drop", IS_STEP_OUTPUT, "a message was lost, or had no effect")                        \
     X(SKIP, "skip", 0, "a node did not answer and was skipped (rule 7)")                           \
-    X(MEMBERSHIP, "membership", OF_RING,                                                           \
+    X(MEMBERSHIP, "membership", IS_CLUSTER_WIDE,                                                   \
       "the membership changed, or a node waits to join or leave")                                  \
     X(COMMAND, "command", 0, "a statement was carried out")                                        \
-    X(EXPECT, "expect", OF_RING, "an expectation was met or failed")                               \
-    X(VIOLATION, "violation", OF_RING, "a property does not hold")                                 \
-    X(CLOCK, "clock", OF_RING, "time in which the process did not run was left out")               \
+    X(EXPECT, "expect", IS_CLUSTER_WIDE, "an expectation was met or failed")                       \
+    X(VIOLATION, "violation", IS_CLUSTER_WIDE, "a property does not hold")                         \
+    X(CLOCK, "clock", IS_CLUSTER_WIDE, "time in which the process did not run was left out")       \
     X(ALARM, "alarm", IS_ROUTINE, "a node's program is woken, as it had asked")                    \
-    X(STORE, "store", OF_STEP, "a node's program wrote to its stable storage")                     \
-    X(HANG, "hang", OF_STEP,                                                                       \
+    X(STORE, "store", IS_STEP_OUTPUT, "a node's program wrote to its stable storage")              \
+    X(HANG, "hang", IS_STEP_OUTPUT,                                                                \
       "a node's program waits for a disk that hangs, until its next `store`")                      \
     X(ERROR, "error", 0, "a node's program ended by itself, or broke the protocol")                \
-    X(READY, "ready", OF_RING, "the cluster has started: scenarios and measurements begin")        \
-    X(VOTERS, "voters", OF_STEP, "a node reports who the voters are, as it sees them")             \
-    X(BUSY, "busy", OF_RING | IS_ROUTINE, "a process of the run waited for a core")
+    X(READY, "ready", IS_CLUSTER_WIDE,                                                             \
+      "the cluster has started: scenarios and measurements begin")                                 \
+    X(VOTERS, "voters", IS_STEP_OUTPUT, "a node reports who the voters are, as it sees them")      \
+    X(BUSY, "busy", IS_CLUSTER_WIDE | IS_ROUTINE, "a process of the run waited for a core")
 
 enum event_kind {
 #define X(symbol, ...) EVENT_##symbol,
     EVENTS(X)
 #undef X
-        EVENT_OWN, /* one of those that the subject adds; event.own_info tells which */
+        EVENT_CUSTOM, /* one of those that the subject adds; event.custom_info tells which */
     EVENT_COUNT
 };
 
@@ -73,7 +76,7 @@ extern const struct event_info {
     /* Only for a subject's own events, which need both. */
     const struct json_field *fields; /* see trace/fields.h */
     void (*describe)(const struct event *event, struct text *out);
-} event_info[EVENT_OWN];
+} event_info[EVENT_CUSTOM];
 
 /* EVENT_BODY_BYTES: how much of a program's message a trace keeps. */
 enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };
@@ -86,8 +89,8 @@ enum { EVENT_TEXT_BYTES = 240, EVENT_WORD_BYTES = 24, EVENT_BODY_BYTES = 200 };
 #define ROLE_NAME_EXITED "exited"
 
 /* Does this word for a role stand for no answer? */
-static inline bool role_is_unanswered(const char *word) {
-    return text_equal(word, ROLE_NAME_UNKNOWN) || text_equal(word, ROLE_NAME_STARTING);
+static inline bool role_is_unresponsive(const char *role_name) {
+    return text_equal(role_name, ROLE_NAME_UNKNOWN) || text_equal(role_name, ROLE_NAME_STARTING);
 }
 
 /* Something that happened.  The comment at each member begins with the kinds of event that have it,
@@ -116,30 +119,30 @@ struct event {
     uint8_t origin; /* SEND DELIVER DROP SKIP: who began the message, or the acknowledged one */
 
     /* Enumerations and flags */
-    enum message_kind message; /* SEND DELIVER DROP SKIP */
-    enum role role;            /* ROLE */
-    enum reason why;           /* PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE SEND */
-    enum drop_reason reason;   /* DROP */
-    uint8_t property;          /* VIOLATION: enum property */
+    enum message_kind message;    /* SEND DELIVER DROP SKIP */
+    enum role role;               /* ROLE */
+    enum reason reason;           /* PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE SEND */
+    enum drop_reason drop_reason; /* DROP */
+    uint8_t property;             /* VIOLATION: enum property */
     union {
-        bool accepted;     /* WRITE */
-        bool lacks_leader; /* EXPECT with a span: it could not be met while the cluster was down */
+        bool accepted;      /* WRITE */
+        bool is_leaderless; /* EXPECT with a span: it could not be met while the cluster was down */
     };
-    bool met;       /* EXPECT */
-    bool unplayed;  /* EXPECT: the line that failed is a fault or a `wait` */
-    bool expected;  /* VIOLATION */
-    bool reordered; /* SEND: it may leave the order of its link */
-    bool revived;   /* START: not the common start */
-    bool direct;    /* SEND DELIVER DROP: not round the ring */
-    bool ended;     /* ERROR: the program exited.  OWN */
-    bool silent;    /* ROLE: the program has never reported a leader */
-    bool routine;   /* SEND DELIVER DROP of packets: a sample of the steady traffic */
+    bool met;               /* EXPECT */
+    bool is_unexecuted;     /* EXPECT: the line that failed is a fault or a `wait` */
+    bool expected;          /* VIOLATION */
+    bool reordered;         /* SEND: it may leave the order of its link */
+    bool revived;           /* START: not the common start */
+    bool direct;            /* SEND DELIVER DROP: not round the ring */
+    bool has_exited;        /* ERROR: the program exited.  OWN */
+    bool reports_no_leader; /* ROLE: the program has never reported a leader */
+    bool routine;           /* SEND DELIVER DROP of packets: a sample of the steady traffic */
 
     /* Terms and counts */
-    uint32_t term; /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND
-                      DELIVER DROP: the term that the event is about */
-    uint32_t need; /* SEND: as in struct message */
-    uint32_t hop;  /* SEND: as in struct message */
+    uint32_t term;        /* START PRE_VOTE ROLE VOTE LEASE FOLLOW RELEASE LEADER_WRITE WRITE SEND
+                             DELIVER DROP: the term that the event is about */
+    uint32_t needed_term; /* SEND: as in struct message */
+    uint32_t hop;         /* SEND: as in struct message */
     union {
         uint32_t write_number; /* LEADER_WRITE WRITE: counted from 1 in each term */
         uint32_t packets;      /* SEND of packets: those on the link since the last SEND */
@@ -161,7 +164,7 @@ struct event {
             union {
                 int64_t vote_until_us;  /* START VOTE: when the node's vote ends */
                 int64_t lease_until_us; /* LEASE: when it ends */
-                int64_t left_out_us;    /* CLOCK: how much time was left out */
+                int64_t skipped_us;     /* CLOCK: how much time was left out */
                 int64_t began_us; /* VIOLATION: when it began, if that is before t_us; else 0 */
             };
             int64_t sent_us; /* SEND of a heartbeat: when it left its origin */
@@ -172,13 +175,13 @@ struct event {
              * OWN. */
             int64_t span_from_us, span_until_us;
             union {
-                int64_t core_wait_us; /* BUSY: for how long, at most, something waited in it */
-                OWN_ROOM(16);
+                int64_t cpu_wait_us; /* BUSY: for how long, at most, something waited in it */
+                PRIVATE_STORAGE(16);
             };
         };
     };
 
-    const struct event_info *own_info; /* OWN: its row in the subject's table */
+    const struct event_info *custom_info; /* OWN: its row in the subject's table */
 
     /* Sets of nodes */
     union {
@@ -196,7 +199,7 @@ struct event {
         struct command command;              /* COMMAND */
         char statement[EVENT_TEXT_BYTES];    /* EXPECT: the expectation as it is written */
         char detail[EVENT_TEXT_BYTES];       /* VIOLATION ERROR: what went wrong */
-        char own_text[EVENT_TEXT_BYTES];     /* OWN */
+        char custom_text[EVENT_TEXT_BYTES];  /* OWN */
         char stored_value[EVENT_TEXT_BYTES]; /* STORE: its first EVENT_BODY_BYTES */
         char body[EVENT_TEXT_BYTES];         /* SEND of a program: its first EVENT_BODY_BYTES */
         char explanation[EVENT_TEXT_BYTES];  /* ROLE LEASE FOLLOW of a program: its own, or "" */
@@ -205,7 +208,7 @@ struct event {
         /* The built-in election leaves these "": it has `message` and `role`. */
         char message_type[EVENT_WORD_BYTES]; /* SEND DELIVER DROP of a program */
         char role_name[EVENT_WORD_BYTES];    /* ROLE of a program: its own word for the role */
-        char own_name[EVENT_WORD_BYTES];     /* OWN */
+        char custom_name[EVENT_WORD_BYTES];  /* OWN */
     };
 };
 _Static_assert(sizeof(struct event) <= 400, "a history holds millions of events: keep them small");
@@ -217,7 +220,7 @@ struct event_sink {
 
 /* Returns the row that describes the event's kind. */
 static inline const struct event_info *event_info_of(const struct event *event) {
-    return event->kind == EVENT_OWN ? event->own_info : &event_info[event->kind];
+    return event->kind == EVENT_CUSTOM ? event->custom_info : &event_info[event->kind];
 }
 /* The name of its kind in a trace; static storage. */
 static inline const char *event_name(const struct event *event) {
@@ -228,7 +231,7 @@ static inline int64_t event_violated_us(const struct event *violation) {
     return violation->began_us > 0 ? violation->began_us : violation->t_us;
 }
 /* A program's role: `leader`, `candidate` (ROLE_CANDIDATE), or anything else for a follower. */
-enum role role_by_name(const char *word);
+enum role role_by_name(const char *name);
 /* Writes a statement with its multiples of timers in real time: "within 20P" as "within 10.71 s".
  */
 void event_add_statement(const char *statement, const struct timers *timers, struct text *out);

@@ -22,11 +22,11 @@ struct command;
 struct state;
 
 /* What a command does to the leader, beyond what the state shows of its life, disk and links. */
-enum strike {
-    STRIKE_MISSES,
-    STRIKE_HITS,      /* a failover that follows counts from here */
-    STRIKE_OBSTRUCTS, /* it stops a part of the leader's traffic, which may not matter */
-    STRIKE_CLEARS,    /* nothing obstructs the leader any more */
+enum fault_effect {
+    FAULT_EFFECT_NONE,
+    FAULT_EFFECT_HIT,      /* a failover that follows counts from here */
+    FAULT_EFFECT_OBSTRUCT, /* it stops a part of the leader's traffic, which may not matter */
+    FAULT_EFFECT_CLEAR,    /* nothing obstructs the leader any more */
 };
 
 struct failover {
@@ -44,26 +44,27 @@ struct failovers {
     uint8_t first_leader;       /* or NODE_NONE */
     uint8_t leader;             /* the node that was elected last, or NODE_NONE */
     int64_t lost_us;            /* since when it cannot act as the leader */
-    int64_t struck_us;          /* when a fault last took it away or partitioned it */
-    int64_t spared_us;          /* when that fault ended; TIME_NEVER while it lasts */
+    int64_t fault_start_us;     /* when a fault last took it away or partitioned it */
+    int64_t fault_end_us;       /* when that fault ended; TIME_NEVER while it lasts */
     int64_t cut_us[NODES_MAX];  /* when its link with each node was cut, while that lasts */
-    int64_t faulted_us;         /* the last command that acted on any node or link */
+    int64_t last_command_us;    /* the last command that acted on any node or link */
     struct node_set cut;        /* the nodes with which it has no working link */
-    struct node_set obstructed; /* the leader, after STRIKE_OBSTRUCTS */
+    struct node_set obstructed; /* the leader, after FAULT_EFFECT_OBSTRUCT */
     bool is_shutting_down;
 };
 
 /* Before the first leader. */
 void failovers_init(struct failovers *self, bool has_many_leaders);
 /* Takes a command that the state has just applied.  failovers_update() must follow. */
-void failovers_command(struct failovers *self, const struct state *state,
-                       const struct command *command);
+void failovers_on_command(struct failovers *self, const struct state *state,
+                          const struct command *command);
 /* Takes the start of a node with an empty disk. */
-void failovers_wiped(struct failovers *self, const struct state *state, uint8_t node, int64_t t_us);
-/* From t_us on, `leaders` can act, and `able` can also commit.  `elected` has won an election at
+void failovers_on_wipe(struct failovers *self, const struct state *state, uint8_t node,
+                       int64_t t_us);
+/* From t_us on, `leaders` can act, and `serving` can also commit.  `elected` has won an election at
  * this instant, or is NODE_NONE. */
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
-                      struct node_set leaders, struct node_set able, uint8_t elected);
+                      struct node_set leaders, struct node_set serving, uint8_t elected);
 /* When the failover that is due began: the leader is lost, or a fault has struck it and lasts.
  * TIME_PAST: none is due. */
 int64_t failovers_due_us(const struct failovers *self);

@@ -9,7 +9,7 @@
 #include "core/trace/event.h"
 #include "core/trace/header.h"
 
-enum field_when {
+enum field_presence {
     WHEN_ALWAYS,
     WHEN_SET,    /* left out if it is 0, "" or NODE_NONE */
     WHEN_ACTIVE, /* only with the quorum `active` */
@@ -41,11 +41,11 @@ enum field_type {
 struct json_field {
     const char *name; /* NULL ends a table */
     enum field_type type;
-    enum field_when when;
+    enum field_presence when;
     size_t offset, bytes; /* of the member */
     int64_t min, max;     /* WORD: max is the number of words */
     const struct json_field *inner;
-    const char *const *words; /* the name in the first row of a table */
+    const char *const *names; /* the name in the first row of a table */
     size_t row_bytes;
 };
 
@@ -61,7 +61,7 @@ struct json_field {
 #define WORD(name, member, table, column, when)                                                    \
     {                                                                                              \
         name, FIELD_WORD, WHEN_##when, MEMBER(member),                                             \
-            .max = COUNT_OF(table), .words = &table[0] column, .row_bytes = sizeof table[0]        \
+            .max = COUNT_OF(table), .names = &table[0] column, .row_bytes = sizeof table[0]        \
     }
 #define FIELDS(...) ((const struct json_field[]){ __VA_ARGS__, { .name = NULL } })
 #define OBJECT(name, ...)                                                                          \

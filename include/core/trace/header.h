@@ -31,13 +31,13 @@ struct programs {
     char leader_sends[EVENT_WORD_BYTES]; /* a node that sends this type of message leads, or "" */
     int64_t overlap_us, recover_us;      /* --overlap (0: default) and --recover (0: not judged) */
     bool is_recover_assumed;             /* a search has chosen recover_us, and not the user */
-    bool lacks_durable_terms; /* the nodes' numbers may fall or repeat, like a timeline */
-    struct node_set voters;   /* with which the run begins; empty: not given */
-    bool stable;              /* --stable: L3 (stability) is judged */
-    struct kinds kinds;       /* the nodes that are no members */
-    char leaders[8];          /* "many", "one" or ""; see programs_have_many_leaders() */
-    int64_t patience_us;      /* see header_patience_us(); not in the trace */
-    OWN_ROOM(28 * 1024);      /* the rest of the subject's setup */
+    bool has_volatile_terms;    /* the nodes' numbers may fall or repeat, like a timeline */
+    struct node_set voters;     /* with which the run begins; empty: not given */
+    bool stable;                /* --stable: L3 (stability) is judged */
+    struct kinds kinds;         /* the nodes that are no members */
+    char leaders[8];            /* "many", "one" or ""; see programs_have_many_leaders() */
+    int64_t wait_timeout_us;    /* see header_wait_timeout_us(); not in the trace */
+    PRIVATE_STORAGE(28 * 1024); /* the rest of the subject's setup */
 };
 
 struct trace_header {
@@ -59,20 +59,20 @@ static inline bool programs_have_many_leaders(const struct programs *self) {
 }
 
 /* What the programs call a node: "A", or "n0". */
-struct short_text header_name(const struct trace_header *self, uint8_t node);
+struct short_text header_node_name(const struct trace_header *self, uint8_t node);
 
 /* How long a run waits for something for which nobody has given a limit, such as a leader to kill.
  * It is --set patience, or else 20 P; in real time at most two minutes, unless P is near that. */
-int64_t header_patience_us(const struct trace_header *self);
+int64_t header_wait_timeout_us(const struct trace_header *self);
 /* Returns that timeout for a given P, if the user has set none. */
-int64_t default_patience_us(const struct subject *subject, int64_t failover_us);
+int64_t default_wait_timeout_us(const struct subject *subject, int64_t failover_us);
 /* How long a start-up may take: the patience, but at least a minute. */
-int64_t header_start_us(const struct trace_header *self);
+int64_t header_startup_timeout_us(const struct trace_header *self);
 
 struct trace_verdict {
     int exit;
-    int64_t end_us;    /* 0 unless the run has gone on after its last event */
-    bool is_cut_short; /* an `end` came before the last fault had been observed */
+    int64_t end_us;   /* 0 unless the run has gone on after its last event */
+    bool ended_early; /* an `end` came before the last fault had been observed */
     uint64_t events;
     uint64_t violations; /* unexpected ones */
     uint64_t expectations_met, expectations_failed;
@@ -83,7 +83,7 @@ struct trace_verdict {
     uint64_t messages[MESSAGE_COUNT]; /* sent, by kind */
     int type_count;
     struct message_type {
-        char word[EVENT_WORD_BYTES];
+        char name[EVENT_WORD_BYTES];
         uint64_t count;
     } type[TYPES_MAX]; /* programs' messages, by type; the last entry, "...", counts the rest */
 };

@@ -18,7 +18,7 @@ enum kind {
     KIND_PROXY,   /* it passes requests on to the members */
     KIND_COUNT
 };
-extern const char *const kind_words[KIND_COUNT];
+extern const char *const kind_names[KIND_COUNT];
 #define KINDS_LISTED "witness, monitor, arbiter or proxy"
 
 /* The nodes that were declared to be of each kind; none is in two sets.  A node that is in no set
@@ -27,8 +27,8 @@ struct kinds {
     struct node_set declared[KIND_COUNT];
 };
 
-/* Returns the kind that has this word, or KIND_COUNT.  `word` need not end with a NUL. */
-enum kind kind_by_word(const char *word, size_t length);
+/* Returns the kind that has this word, or KIND_COUNT.  `name` need not end with a NUL. */
+enum kind kind_by_name(const char *name, size_t length);
 
 enum kind kinds_of_node(const struct kinds *self, uint8_t node);
 /* Returns the nodes whose kind is declared, also as `member`. */

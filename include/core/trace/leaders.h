@@ -26,6 +26,6 @@ struct sides {
 /* Divides the awake primaries.  Two are on one side if there is a path of awake nodes between them,
  * whose links work both ways.  No path leads through a monitor or a proxy. */
 struct sides leaders_sides(const struct cuts *cuts, const struct kinds *kinds,
-                           struct node_set awake, struct node_set primaries);
+                           struct node_set running, struct node_set primaries);
 /* Returns the first node of each side that has one of these nodes. */
 struct node_set leaders_of_sides(const struct sides *sides, struct node_set nodes);

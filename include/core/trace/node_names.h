@@ -13,9 +13,9 @@
 enum { NODE_NAMES_BYTES = NODES_MAX * (NODE_NAME_LENGTH_MAX + 2) };
 
 /* Returns what is wrong with a value that is not "", in static storage; or NULL. */
-const char *node_names_problem(const char *names);
+const char *node_names_validate(const char *names);
 /* Returns the length of a list, or 0 if it is none. */
-int node_names_listed(const char *names);
+int node_names_list_length(const char *names);
 /* Returns the name of a node.  Any text is safe to pass. */
 struct short_text node_names_at(const char *names, uint8_t node);
 /* Adds the names of these nodes, with a separator between them. */

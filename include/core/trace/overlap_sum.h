@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 /* For a violation by several overlaps; "more than 1 s" follows. */
-#define OVERLAP_SUM_WORDS ", and with no fault between them the overlaps add up to"
+#define OVERLAP_SUM_TEXT ", and with no fault between them the overlaps add up to"
 
 /* It begins all zero. */
 struct overlap_sum {

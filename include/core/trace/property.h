@@ -1,7 +1,7 @@
 /* Properties: what must always hold.
  *
  * To add one, add a row to PROPERTIES; checker/common_checker.c begins with an example of the
- * check. One that only some subject has is a row in the `own_properties` of that subject.
+ * check. One that only some subject has is a row in the `custom_properties` of that subject.
  */
 #pragma once
 
@@ -12,48 +12,49 @@
 
 /* The traits of a property.  Most tell when it is judged in a subject that has it. */
 enum {
-    FOR_CHECK = 1,    /* also in the model of the built-in election, by safety_checker.c */
-    NEEDS_TERMS = 2,  /* of programs that report no term it is "not judged" */
-    NEEDS_QUORUM = 4, /* it does not apply with `quorum none` */
-    ON_REQUEST = 8,   /* only if the run has a limit for it */
-    GUARDS_DATA = 16, /* its violation is a loss of data, which is the worst that can happen */
-    IS_SAFETY = 32,   /* it says that leaders or data never come to harm */
-    IS_LIVENESS = 64, /* it says that something good happens in time */
+    IS_MODEL_CHECKED = 1, /* also in the model of the built-in election, by safety_checker.c */
+    NEEDS_TERMS = 2,      /* of programs that report no term it is "not judged" */
+    NEEDS_QUORUM = 4,     /* it does not apply with `quorum none` */
+    ON_REQUEST = 8,       /* only if the run has a limit for it */
+    GUARDS_DATA = 16,     /* its violation is a loss of data, which is the worst that can happen */
+    IS_SAFETY = 32,       /* it says that leaders or data never come to harm */
+    IS_LIVENESS = 64,     /* it says that something good happens in time */
 };
 
 /* code, name, title, breach, help and traits, as in struct property_info */
 #define PROPERTIES(X)                                                                              \
-    X(S1, "election-safety", "election safety", "term has 2 leaders",                              \
-      "at most one node becomes leader in a term", IS_SAFETY | FOR_CHECK | NEEDS_TERMS)            \
-    X(S2, "single-leader", "single leader", "split brain",                                         \
-      "two nodes never lead (hold a valid lease) at the same time", IS_SAFETY | FOR_CHECK)         \
-    X(S3, "vote-and-term", "vote and term", "wrong vote or term",                                  \
+    X(ELECTION_SAFETY, "S1", "election-safety", "election safety", "term has 2 leaders",           \
+      "at most one node becomes leader in a term", IS_SAFETY | IS_MODEL_CHECKED | NEEDS_TERMS)     \
+    X(SINGLE_LEADER, "S2", "single-leader", "single leader", "split brain",                        \
+      "two nodes never lead (hold a valid lease) at the same time", IS_SAFETY | IS_MODEL_CHECKED)  \
+    X(VOTE_AND_TERM, "S3", "vote-and-term", "vote and term", "wrong vote or term",                 \
       "a node votes for one leader per term; its term never falls; granted terms rise",            \
-      IS_SAFETY | FOR_CHECK | NEEDS_TERMS)                                                         \
-    X(S4, "quorum-certificate", "quorum certificate", "lease lacks votes",                         \
+      IS_SAFETY | IS_MODEL_CHECKED | NEEDS_TERMS)                                                  \
+    X(QUORUM_CERTIFICATE, "S4", "quorum-certificate", "quorum certificate", "lease lacks votes",   \
       "every lease rests on the votes of a quorum, given in its term",                             \
-      IS_SAFETY | NEEDS_QUORUM | FOR_CHECK)                                                        \
-    X(S5, "lease-within-votes", "lease within votes", "lease is too long",                         \
-      "a lease expires before the votes that it rests on", IS_SAFETY | NEEDS_QUORUM | FOR_CHECK)   \
-    X(S6, "known-leader", "known leader", "follows non-leader",                                    \
-      "a node only follows a leader that has sent it a heartbeat", IS_SAFETY | FOR_CHECK)          \
-    X(S7, "channel", "channel", "impossible message",                                              \
+      IS_SAFETY | NEEDS_QUORUM | IS_MODEL_CHECKED)                                                 \
+    X(LEASE_WITHIN_VOTES, "S5", "lease-within-votes", "lease within votes", "lease is too long",   \
+      "a lease expires before the votes that it rests on",                                         \
+      IS_SAFETY | NEEDS_QUORUM | IS_MODEL_CHECKED)                                                 \
+    X(KNOWN_LEADER, "S6", "known-leader", "known leader", "follows non-leader",                    \
+      "a node only follows a leader that has sent it a heartbeat", IS_SAFETY | IS_MODEL_CHECKED)   \
+    X(CHANNEL, "S7", "channel", "channel", "impossible message",                                   \
       "what arrives was sent, in order, and not across a partition or at a node that is down",     \
       IS_SAFETY)                                                                                   \
-    X(S8, "fencing", "fencing", "fencing failed",                                                  \
+    X(FENCING, "S8", "fencing", "fencing", "fencing failed",                                       \
       "a write shows its lease's term; accepted terms never fall, and each has one leader",        \
-      IS_SAFETY | FOR_CHECK)                                                                       \
-    X(L1, "recovery", "recovery", "recovery too slow",                                             \
+      IS_SAFETY | IS_MODEL_CHECKED)                                                                \
+    X(RECOVERY, "L1", "recovery", "recovery", "recovery too slow",                                 \
       "once faults stop, a connected quorum agrees on a leader in time",                           \
       IS_LIVENESS | NEEDS_QUORUM)                                                                  \
-    X(L2, "first-election", "first election", "first leader late",                                 \
+    X(FIRST_ELECTION, "L2", "first-election", "first election", "first leader late",               \
       "all start at once: a leader after two rounds of the ring", IS_LIVENESS | NEEDS_QUORUM)      \
-    X(L3, "stability", "stability", "leader disturbed",                                            \
+    X(STABILITY, "L3", "stability", "stability", "leader disturbed",                               \
       "a rejoining node or a killed follower does not disturb a leader",                           \
       IS_LIVENESS | NEEDS_QUORUM)                                                                  \
-    X(N1, "node-protocol", "node protocol", "a program fails",                                     \
+    X(NODE_PROTOCOL, "N1", "node-protocol", "node protocol", "a program fails",                    \
       "a node's program keeps to the protocol and does not exit", 0)                               \
-    X(O1, "downtime-limit", "downtime limit", "outage is too long",                                \
+    X(DOWNTIME_LIMIT, "O1", "downtime-limit", "downtime limit", "outage is too long",              \
       "with `max-downtime`: no outage is longer than that", ON_REQUEST)
 
 enum property {
@@ -61,8 +62,8 @@ enum property {
     PROPERTIES(X)
 #undef X
     /* Those that subjects bring are numbered from here on, in the order of the subjects. */
-    PROPERTY_OWN,
-    PROPERTY_COUNT = PROPERTY_OWN + 9 /* the room for all; see properties_in_use() */
+    PROPERTY_FIRST_CUSTOM,
+    PROPERTY_COUNT = PROPERTY_FIRST_CUSTOM + 9 /* the room for all; see properties_in_use() */
 };
 
 #define PROPERTY_BIT(symbol) (UINT32_C(1) << PROPERTY_##symbol)
@@ -71,10 +72,10 @@ struct event;
 struct monitor;
 
 struct property_info {
-    const char *code;   /* "S2": only for the field of a trace */
-    const char *name;   /* "single-leader": what people type, and what results have in JSON */
-    const char *title;  /* "single leader": for sentences */
-    const char *breach; /* what a violation is called, in at most 18 columns */
+    const char *code;  /* "S2": only for the field of a trace */
+    const char *name;  /* "single-leader": what people type, and what results have in JSON */
+    const char *title; /* "single leader": for sentences */
+    const char *violation_label; /* what a violation is called, in at most 18 columns */
     const char *help;
     unsigned traits; /* bits of the first enum above */
 
@@ -113,5 +114,5 @@ enum property property_by_name(const char *name);
  * true for one that is judged only on request. */
 bool property_applies(enum property property, const struct subject *subject,
                       enum quorum_policy policy);
-/* Is it among the `own_properties` of this subject? */
-bool property_is_brought_by(enum property property, const struct subject *subject);
+/* Is it among the `custom_properties` of this subject? */
+bool property_is_defined_by(enum property property, const struct subject *subject);

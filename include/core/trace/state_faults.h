@@ -9,7 +9,7 @@
 
 /* Applies a command to the cuts, disks, clock rates and link faults.  Kills, pauses and the like
  * change the state only through the events that they lead to. */
-void state_take_command(struct state *self, const struct command *command);
+void state_apply_command(struct state *self, const struct command *command);
 /* Is the command's effect already in place?  False if the state cannot show it. */
 bool state_reflects(const struct state *self, const struct command *command);
 /* Does the link work, and neither lose nor reorder messages? */

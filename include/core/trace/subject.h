@@ -21,8 +21,8 @@ struct subject {
     const struct subject_settings *settings; /* the settings that it adds */
     const struct subject_trace *trace;       /* its faults, its events, what it adds to the state */
     const struct subject_scenario *scenario; /* what scenarios can ask of it */
-    const struct subject_judge *judge;       /* how it is judged */
-    const struct subject_tell *tell;         /* how it is told */
+    const struct subject_checker *checker;   /* how it is judged */
+    const struct subject_describe *describe; /* how it is told */
     const struct subject_report *report;     /* what its reports show */
     const struct subject_tui *tui;           /* what its panels show */
 
@@ -30,7 +30,7 @@ struct subject {
     uint32_t exempt_properties;
     /* Further ones of its own.  A table is NULL, or ends with a row of zeroes.  The last table of a
      * subject may also be the first of the next. */
-    const struct property_info *own_properties[PROPERTY_TABLES];
+    const struct property_info *custom_properties[PROPERTY_TABLES];
 
     /* ---- what is known of its election ---- */
 
@@ -68,13 +68,13 @@ struct subject {
     /* Its processes read and write the lines of the node protocol. */
     bool speaks_node_protocol;
     /* The cluster takes time to form.  The run proper begins with EVENT_READY. */
-    bool has_start_up;
+    bool has_startup;
 };
 
 /* Sets the subjects that this program has, once and before it starts a thread.  The list is
  * borrowed, and ends with NULL.  Where several could be meant, the last one is; the first is meant
  * if no other is. */
-void subjects_use(const struct subject *const *list);
+void subjects_register(const struct subject *const *list);
 /* Returns that list. */
 const struct subject *const *subjects_all(void);
 /* Returns the subject of this name, or NULL. */
@@ -82,12 +82,14 @@ const struct subject *subject_by_name(const char *name);
 
 /* Some structs have a member `own` with room for data whose type only the subject knows.  It begins
  * as zeroes and is copied with its struct, so it must not own memory. */
-#define OWN_ROOM(bytes) _Alignas(int64_t) unsigned char own[bytes]
+#define PRIVATE_STORAGE(bytes) _Alignas(int64_t) unsigned char private_data[bytes]
 /* That room in *holder as a pointer to `type`, which is const if *holder is.  Requires
  * -fno-strict-aliasing (src/DECISIONS.md). */
-#define OWN_DATA(type, holder) ((__typeof__(OWN_POINTER(type, (holder)->own)))(holder)->own)
-#define OWN_POINTER(type, bytes)                                                                   \
+#define PRIVATE_DATA(type, holder)                                                                 \
+    ((__typeof__(PRIVATE_DATA_POINTER(type, (holder)->private_data)))(holder)->private_data)
+#define PRIVATE_DATA_POINTER(type, bytes)                                                          \
     _Generic(&(bytes)[0], const unsigned char * : (const type *)0, default : (type *)0)
 /* Fails to compile unless `type` fits into the room of `holder_type`. */
-#define OWN_FITS(type, holder_type)                                                                \
-    _Static_assert(sizeof(type) <= sizeof((holder_type *)0)->own, #holder_type " needs more room")
+#define PRIVATE_DATA_FITS(type, holder_type)                                                       \
+    _Static_assert(sizeof(type) <= sizeof((holder_type *)0)->private_data,                         \
+                   #holder_type " needs more room")

@@ -20,7 +20,7 @@ struct subject_trace {
     const struct json_field *header_fields;
     /* Is this header, which was read with those fields, that of one of its runs?  NULL: it is
      * if the run was started with `-- NAME`, the subject's name. */
-    bool (*wrote_header)(const struct trace_header *header);
+    bool (*matches_header)(const struct trace_header *header);
     /* Returns what contradicts itself in such a header, or NULL. */
     const char *(*check_header)(const struct trace_header *header);
 
@@ -39,8 +39,8 @@ struct subject_trace {
     /* state_reflects() for one of its own commands. */
     bool (*reflects)(const struct state *state, const struct command *command);
     /* What one of its own commands, which has been folded, has done to this leader. */
-    enum strike (*strikes)(const struct state *state, const struct command *command,
-                           uint8_t leader);
+    enum fault_effect (*effect_on_leader)(const struct state *state, const struct command *command,
+                                          uint8_t leader);
 };
 
 /* Returns this part of a subject, or an empty one. */
@@ -51,5 +51,5 @@ static inline const struct subject_trace *subject_trace_of(const struct subject 
 
 /* Return the nth of all commands or events, those that subjects add included; NULL after the last.
  */
-const struct command_info *subjects_command(int nth);
-const struct event_info *subjects_event(int nth);
+const struct command_info *subjects_command(int n);
+const struct event_info *subjects_event(int n);

@@ -37,31 +37,31 @@
 #define SUMMARY_UNMEASURED INT64_C(-1) /* null in JSON */
 /* How the cell of a failover that had not come begins, and how legends show and explain it. */
 #define SUMMARY_MORE_THAN ">"
-#define SUMMARY_NOT_COME SUMMARY_MORE_THAN "T"
-#define SUMMARY_NOT_COME_MEANS                                                                     \
+#define SUMMARY_PENDING_MARK SUMMARY_MORE_THAN "T"
+#define SUMMARY_PENDING_LEGEND                                                                     \
     "A lower bound: no failover had succeeded when the fault or the run ended."
 /* What is said of a downtime or a split brain that has not ended, and its mark in a cell. */
-#define SUMMARY_GOES_ON "still going on when the run ended"
-#define SUMMARY_GOES_ON_MARK "+"
-#define SUMMARY_GOES_ON_MEANS "It was " SUMMARY_GOES_ON "."
+#define SUMMARY_ONGOING "still going on when the run ended"
+#define SUMMARY_ONGOING_MARK "+"
+#define SUMMARY_ONGOING_LEGEND "It was " SUMMARY_ONGOING "."
 
 /* In the order in which they are always shown.  The first three are times. */
-enum summary_number {
+enum summary_metric {
     SUMMARY_FAILOVER,
     SUMMARY_DOWNTIME,
     SUMMARY_SPLIT_BRAIN,
     SUMMARY_LOST_WRITES,
-    SUMMARY_NUMBERS,
-    SUMMARY_TIMES = SUMMARY_LOST_WRITES
+    SUMMARY_METRIC_COUNT,
+    SUMMARY_TIME_METRIC_COUNT = SUMMARY_LOST_WRITES
 };
 
 extern const struct summary_info {
     const char *name; /* "split brain" */
     const char *key;  /* in JSON: "split_brain_us" */
-} summary_info[SUMMARY_NUMBERS];
+} summary_info[SUMMARY_METRIC_COUNT];
 
 /* What became of the leadership.  It tells why a failover time is not measured. */
-enum leadership {
+enum leadership_outcome {
     LEADERSHIP_UNKNOWN, /* "failover not measured" */
     LEADERSHIP_NEVER,   /* no leader was elected, or the cluster never became ready */
     LEADERSHIP_STAYED,  /* "no failover": the only leader that there was still leads */
@@ -90,8 +90,8 @@ struct app_metrics {
 #define SUMMARY_APP_KEY "app_downtime_us"
 struct app_summary {
     bool is_measured;
-    bool goes_on, is_busy; /* as in struct summary */
-    int64_t downtime_us;   /* the total */
+    bool is_ongoing, is_busy; /* as in struct summary */
+    int64_t downtime_us;      /* the total */
 
     bool has_jobs;
     int64_t lost_jobs; /* may be SUMMARY_UNMEASURED */
@@ -118,33 +118,35 @@ struct summary {
     int64_t split_brain_us; /* the total */
     int64_t lost_writes;
 
-    enum leadership leadership;
-    bool has_many_leaders; /* then claimed_us is for how long primaries were apart */
+    enum leadership_outcome leadership;
+    bool has_many_leaders; /* then claim_overlap_us is for how long primaries were apart */
     bool counts_writes;    /* it is measured by writes, so that some can be lost */
     bool stores_nothing;   /* the writes are not kept, so lost_writes stays unmeasured */
     uint64_t acknowledged_writes;
     int64_t repeated_writes; /* carried out more than once; may be SUMMARY_UNMEASURED */
     uint64_t failovers;
-    int64_t failover_due_us;     /* for how long the leader has been lost or struck; else 0 */
-    struct outage longest;       /* the longest stretch of the downtime; length 0: none */
-    const char *downtime_place;  /* a word for where it was measured, or NULL; static storage */
-    int64_t claimed_us;          /* for how long two nodes claimed to lead, acting or not */
-    struct node_set split_nodes; /* the nodes of a split brain */
-    bool is_split_timeless;      /* S2 is violated or two led for an instant, yet the time is 0 */
-    bool goes_on[SUMMARY_TIMES]; /* an outage or a split brain has not ended; its time may be 0 */
+    int64_t failover_due_us;      /* for how long the leader has been lost or struck; else 0 */
+    struct outage longest_outage; /* the longest stretch of the downtime; length 0: none */
+    const char *downtime_place;   /* a word for where it was measured, or NULL; static storage */
+    int64_t claim_overlap_us;     /* for how long two nodes claimed to lead, acting or not */
+    struct node_set split_nodes;  /* the nodes of a split brain */
+    bool is_split_instantaneous;  /* S2 is violated or two led for an instant, yet the time is 0 */
+    bool is_ongoing[SUMMARY_TIME_METRIC_COUNT]; /* an outage or a split brain has not ended; its
+                                                   time may be 0 */
     bool is_lower_bound; /* of the downtime: only the repair by `survey` has ended the outage */
 
     struct app_summary app;
     struct job_summary jobs;
 
     /* A busy machine.  Log files do not tell of one. */
-    bool knows_machine;
-    bool machine_busy;           /* waiting for a core can have changed a number or the verdict */
-    bool is_busy[SUMMARY_TIMES]; /* it can have lengthened this time, which is above 0 */
-    int64_t core_wait_us;        /* in the whole run, at most */
+    bool has_load_data;
+    bool machine_busy; /* waiting for a core can have changed a number or the verdict */
+    bool
+        is_busy[SUMMARY_TIME_METRIC_COUNT]; /* it can have lengthened this time, which is above 0 */
+    int64_t cpu_wait_us;                    /* in the whole run, at most */
 
     const struct summary_source *source; /* what has measured it, or NULL */
-    OWN_ROOM(240);                       /* what else that has measured */
+    PRIVATE_STORAGE(240);                /* what else that has measured */
 };
 
 /* Returns a summary in which nothing is measured. */
@@ -158,13 +160,13 @@ struct summary summary_of(const struct state *state, int64_t now_us);
 bool summary_of_store(const struct state *state, int64_t now_us, struct summary *out);
 
 /* For a source: the numbers of the leaders in `availability`, which is summed up to now_us. */
-struct summary summary_by(const struct summary_source *source, const struct state *state,
-                          const struct availability *availability, int64_t now_us);
+struct summary summary_from_source(const struct summary_source *source, const struct state *state,
+                                   const struct availability *availability, int64_t now_us);
 /* Returns the nodes that are in a split brain at now_us, or none.  Whatever calls two leaders a
  * split brain asks here: nodes that merely claim to lead are not in one. */
 struct node_set summary_split_brain_at(const struct state *state, int64_t now_us);
 /* Returns one of the four: microseconds, a count of writes, or SUMMARY_UNMEASURED. */
-int64_t summary_value(const struct summary *self, enum summary_number number);
+int64_t summary_value(const struct summary *self, enum summary_metric metric);
 
 /* Returns a summary that has only a downtime, the application's, to be shown like any other. */
 struct summary summary_of_app(const struct summary *self);
@@ -174,10 +176,10 @@ bool summary_needed_no_failover(const struct summary *self);
 
 /* Did two nodes claim to lead for at least a second more than the split brain, which neither a
  * handover nor polling explains?  The numbers alone then look better than the run was. */
-bool summary_hides_claims(const struct summary *self);
+bool summary_has_excess_claims(const struct summary *self);
 
-/* Returns claimed_us if that is so in a cluster that should have one leader, or else 0. */
-int64_t summary_lingering_us(const struct summary *self);
+/* Returns claim_overlap_us if that is so in a cluster that should have one leader, or else 0. */
+int64_t summary_stale_leader_us(const struct summary *self);
 
 /* Can the downtime still rise?  It can until the writes are read back, because a write that turns
  * out to be lost counts as failed. */
@@ -191,11 +193,11 @@ bool summary_downtime_is_provisional(const struct summary *self);
 struct short_text summary_time(int64_t us);
 /* Returns a number for a table's cell: "2.5 s", "8.9 to 11.1 s", "134", "0"; "none" for
  * a failover that was not needed, and ">12.0 s" for one that had not come by the end; "-" if it is
- * not measured.  A time may have SUMMARY_BUSY_MARK, and then SUMMARY_GOES_ON_MARK. */
-struct short_text summary_cell(const struct summary *self, enum summary_number number);
+ * not measured.  A time may have SUMMARY_BUSY_MARK, and then SUMMARY_ONGOING_MARK. */
+struct short_text summary_cell(const struct summary *self, enum summary_metric metric);
 /* Writes a number with its name: "failover 2.5 s", "no failover", "no new leader", "no downtime",
  * "split brain not measured", "134 lost writes", "downtime 8.9 s*". */
-void summary_describe_number(const struct summary *self, enum summary_number number,
+void summary_describe_metric(const struct summary *self, enum summary_metric metric,
                              struct text *out);
 
 enum summary_style {
@@ -205,7 +207,7 @@ enum summary_style {
 };
 /* Writes "failover 2.5 s · downtime 3.3 s · split brain 11.0 s", or "no leader was elected".
  * A provisional downtime is followed by "so far", and a time that has not ended by
- * SUMMARY_GOES_ON.  `style` is a sum of enum summary_style. */
+ * SUMMARY_ONGOING.  `style` is a sum of enum summary_style. */
 void summary_describe(const struct summary *self, unsigned style, struct text *out);
 /* Writes "2 repeated jobs" and "no skipped job", or an application's lost and duplicate jobs, each
  * after `separator`, as far as they are measured. */
@@ -220,8 +222,8 @@ void summary_describe_writes(const struct summary *self, struct text *out);
 /* Writes "the store: ", its three times, and its lost writes or "lost writes not checked". */
 void summary_describe_store(const struct summary *self, unsigned style, struct text *out);
 
-/* Writes "two nodes claimed to lead for 11.2 s", and if summary_hides_claims() why the split brain
- * is shorter.  Nothing if no two did. */
+/* Writes "two nodes claimed to lead for 11.2 s", and if summary_has_excess_claims() why the split
+ * brain is shorter.  Nothing if no two did. */
 void summary_describe_claims(const struct summary *self, struct text *out);
 
 /* Writes two sentences: how busy the machine was, and what to do.  Nothing without machine_busy. */
@@ -230,7 +232,7 @@ void summary_describe_busy(const struct summary *self, struct text *out);
 /* ---- the intervals behind the numbers, for a timeline ---- */
 
 struct summary_interval {
-    enum summary_number number; /* downtime or split brain */
+    enum summary_metric metric; /* downtime or split brain */
     int64_t from_us, until_us;
 };
 
@@ -241,16 +243,16 @@ struct summary_intervals {
 
     /* The rest is private to summary.c and to the source of the numbers. */
     int64_t now_us, downtime_us, split_brain_us;
-    struct summary_interval open[SUMMARY_TIMES];
-    OWN_ROOM(10 * 1024);
+    struct summary_interval open[SUMMARY_TIME_METRIC_COUNT];
+    PRIVATE_STORAGE(10 * 1024);
 };
 
-/* Call this before each state_event(), with the time of that event. */
+/* Call this before each state_apply_event(), with the time of that event. */
 void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
                                int64_t t_us);
 /* Call this once after the last event, with the time at which the run ended. */
 void summary_intervals_end(struct summary_intervals *self, const struct state *state,
                            int64_t now_us);
 /* For a source: adds downtime or split brain.  Stretches that touch become one interval. */
-void summary_intervals_add(struct summary_intervals *self, enum summary_number number,
+void summary_intervals_add(struct summary_intervals *self, enum summary_metric metric,
                            int64_t from_us, int64_t until_us);

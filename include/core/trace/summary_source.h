@@ -16,8 +16,8 @@
 struct writer;
 
 /* Receives stretches of time: pauses, which are downtime, and those of a split brain. */
-struct stretch_listener {
-    void (*tell)(void *context, bool is_pause, int64_t from_us, int64_t until_us);
+struct interval_listener {
+    void (*on_interval)(void *context, bool is_downtime, int64_t from_us, int64_t until_us);
     void *context;
 };
 
@@ -28,16 +28,16 @@ struct summary_source {
     struct node_set (*split_brain_at)(const struct state *state, int64_t now_us);
     /* Calls summary_intervals_add() for what has become certain since the last call, or at the end
      * of the run for all that is left. */
-    void (*follow)(struct summary_intervals *self, const struct state *state, int64_t now_us,
-                   bool is_end);
+    void (*collect_intervals)(struct summary_intervals *self, const struct state *state,
+                              int64_t now_us, bool is_end);
 
     /* ---- optional; the first two are for a source that state_availability() does not show ---- */
 
     /* Returns the longest outage since from_us.  It may yet grow in hindsight. */
     struct outage (*longest_outage)(const struct state *state, int64_t from_us, int64_t now_us);
     /* Tells the stretches that the state still knows. */
-    void (*tell_stretches)(const struct state *state, int64_t now_us,
-                           const struct stretch_listener *listener);
+    void (*list_intervals)(const struct state *state, int64_t now_us,
+                           const struct interval_listener *listener);
     /* Writes summary->own as members of the JSON object that holds the summary. */
     void (*write_json)(struct writer *out, const struct summary *summary);
     /* Answers summary_of_store(). */
@@ -48,4 +48,4 @@ struct summary_source {
 const struct summary_source *summary_source_of(const struct state *state);
 
 /* Fills in the downtime and the split brain as the availability has them. */
-void summary_take_availability(struct summary *self, const struct availability *availability);
+void summary_set_availability(struct summary *self, const struct availability *availability);

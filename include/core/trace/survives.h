@@ -29,18 +29,20 @@ enum survivable_fault {
     SURVIVES_COUNT
 };
 
-extern const struct survivable_info { const char *word, *what; } survivable_info[SURVIVES_COUNT];
+extern const struct survivable_info {
+    const char *name, *description;
+} survivable_info[SURVIVES_COUNT];
 
 /* A set of them has a bit for each. */
 #define SURVIVES(symbol) (1u << SURVIVES_##symbol)
 #define SURVIVES_IF_CLAIMED (SURVIVES(WIPE) | SURVIVES(CLOCK_STEP) | SURVIVES(DISK_FAILURE))
 
 /* The two sets that a program has named.  All zero: it has said nothing. */
-struct survival {
+struct fault_tolerance {
     uint16_t claimed, waived;
 };
 
 /* Returns the set of faults that it is not to get. */
-static inline unsigned survival_spared(struct survival self) {
+static inline unsigned fault_tolerance_exemptions(struct fault_tolerance self) {
     return self.waived | (SURVIVES_IF_CLAIMED & ~(unsigned)self.claimed);
 }

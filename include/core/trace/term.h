@@ -36,5 +36,5 @@ static inline uint8_t term_name(uint32_t term) {
 }
 /* Returns a term as "3", or as "3/B" if it names a node. */
 struct short_text short_term(uint32_t term);
-/* `before` and "term 3"; nothing for TERM_NONE. */
-void term_describe(const char *before, uint32_t term, struct text *out);
+/* `prefix` and "term 3"; nothing for TERM_NONE. */
+void term_describe(const char *prefix, uint32_t term, struct text *out);

@@ -43,8 +43,9 @@ enum {
 
 /* A bit for each property that can be asked of programs. */
 enum {
-    PROGRAM_CHECK_PROPERTIES =
-        1 << PROPERTY_S1 | 1 << PROPERTY_S2 | 1 << PROPERTY_S3 | 1 << PROPERTY_S6 | 1 << PROPERTY_L1
+    PROGRAM_CHECK_PROPERTIES = 1 << PROPERTY_ELECTION_SAFETY | 1 << PROPERTY_SINGLE_LEADER |
+                               1 << PROPERTY_VOTE_AND_TERM | 1 << PROPERTY_KNOWN_LEADER |
+                               1 << PROPERTY_RECOVERY
 };
 
 /* Techniques that explore fewer states with the same verdict; harness/model_checker/reduce.c
@@ -77,29 +78,31 @@ struct explore_config {
     /* The built-in election only. */
     struct explore_ticks {
         uint8_t hop, hop_timeout, heartbeat, lease, vote_timeout, pre_vote_interval;
-    } ticks;             /* the timers asked for; 0: derive (a hop: within its tick) */
-    int64_t unit_us;     /* the smallest time that matters */
-    int64_t tick_us;     /* one unit, or five with drifting clocks */
-    bool drift;          /* each clock runs a fifth fast or slow, in every combination */
-    bool any;            /* start from arbitrary local states */
-    bool between_ticks;  /* nodes and links fail and recover only when nothing is due */
-    bool intact;         /* derived: votes count, no rule is broken, and votes cover leases */
-    bool liveness;       /* judge L1 (recovery) */
-    uint16_t reductions; /* a bit per enum reduction */
+    } ticks;                   /* the timers asked for; 0: derive (a hop: within its tick) */
+    int64_t unit_us;           /* the smallest time that matters */
+    int64_t tick_us;           /* one unit, or five with drifting clocks */
+    bool has_drift;            /* each clock runs a fifth fast or slow, in every combination */
+    bool has_arbitrary_start;  /* start from arbitrary local states */
+    bool faults_between_ticks; /* nodes and links fail and recover only when nothing is due */
+    bool is_safe_config;       /* derived: votes count, no rule is broken, and votes cover leases */
+    bool checks_liveness;      /* judge L1 (recovery) */
+    uint16_t reductions;       /* a bit per enum reduction */
 
     /* Programs only. */
     uint32_t first_pass;         /* after so many states, message sets are tried; 0: never */
-    bool whole_answers;          /* no crash in the middle of an answer */
-    bool symmetry;               /* explore one of all states that differ only in node names */
+    bool has_atomic_responses;   /* no crash in the middle of an answer */
+    bool uses_symmetry;          /* explore one of all states that differ only in node names */
     const char *const *messages; /* borrowed: JSON bodies to `tell` nodes */
     uint8_t message_count;
-    uint8_t tells;    /* how many of them may be told on a path: 0..BOUND_MAX */
-    bool bounds_late; /* with a clock: bound[BOUND_LATE] was asked for, so random runs keep to it */
-    uint16_t until_ms; /* with a clock: later times are not explored; 0: derive it */
+    uint8_t max_injections; /* how many of them may be told on a path: 0..BOUND_MAX */
+    bool has_late_bound; /* with a clock: bound[BOUND_LATE] was asked for, so random runs keep to it
+                          */
+    uint16_t until_ms;   /* with a clock: later times are not explored; 0: derive it */
 };
 
 /* Has the user asked for this property? */
-static inline bool explore_judges(const struct explore_config *self, enum property property) {
+static inline bool explore_checks_property(const struct explore_config *self,
+                                           enum property property) {
     return (self->properties >> property & 1) != 0;
 }
 
@@ -111,7 +114,8 @@ struct elect;
 bool explore_configure(struct explore_config *self, int64_t unit_us);
 
 /* The number of start states, or UINT64_MAX.  explore_run() needs fewer than 2^32. */
-uint64_t explore_starts(const struct explore_config *config);
+uint64_t explore_initial_state_count(const struct explore_config *config);
 
 /* Takes the next digit of a start index, and puts a node that has just started into that state. */
-void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect);
+void explore_set_arbitrary_state(const struct explore_config *config, uint64_t *index,
+                                 struct elect *elect);

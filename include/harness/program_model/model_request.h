@@ -10,10 +10,10 @@
 struct model_request {
     struct explore_config config;
     struct search_limits limits;
-    bool bounds_faults; /* the user has chosen one of config.bound */
-    bool bounds_terms;  /* likewise the terms, so what lies beyond is left out on purpose */
-    bool allows_unsafe; /* timers that break their inequalities */
-    bool shrinks;
+    bool has_fault_bounds; /* the user has chosen one of config.bound */
+    bool has_term_bound;   /* likewise the terms, so what lies beyond is left out on purpose */
+    bool allows_unsafe;    /* timers that break their inequalities */
+    bool should_shrink;
 };
 
 /* Derives the timers of the built-in election for config.elect.nodes.  ERR_USAGE: it cannot be

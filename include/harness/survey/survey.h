@@ -13,10 +13,10 @@
 
 struct survey_request {
     struct run_spec spec;
-    const struct fault_form *fault[SURVEY_FAULTS_MAX]; /* of all shards */
+    const struct fault_template *fault[SURVEY_FAULTS_MAX]; /* of all shards */
     int fault_count;
-    bool needs_all; /* a fault that cannot be had is an error, and is not just left out */
-    int links_max;  /* rows of `link-cut` */
+    bool requires_all_faults; /* a fault that cannot be had is an error, and is not just left out */
+    int links_max;            /* rows of `link-cut` */
 
     int64_t fault_us;        /* --set fault-time, or 0 */
     bool has_movable_clocks; /* in all rows, and not only in those that move one */
@@ -26,4 +26,4 @@ struct survey_request {
 };
 
 /* Plays the runs and tells their results.  Returns the exit code. */
-int survey_play(const struct survey_request *request);
+int survey_execute(const struct survey_request *request);

@@ -8,11 +8,11 @@
 #define SURVEY_HEADING "fault" /* of the first column */
 
 /* Each may be SUMMARY_UNMEASURED. */
-enum survey_figure {
-    SURVEY_FAILED_BY,    /* the enum summary_number that says all about a failure */
+enum survey_metric {
+    SURVEY_FAILED_BY,    /* the enum summary_metric that says all about a failure */
     SURVEY_LAST_STEP_US, /* until another copy of a service worked in the last step */
     SURVEY_OUTAGE_US,    /* the longest single outage: of the application, if there is one */
-    SURVEY_FIGURES
+    SURVEY_METRIC_COUNT
 };
 
 enum survey_total {
@@ -26,7 +26,7 @@ enum survey_total {
 /* As SURVEY_FAILED_BY, the downtime is always the application's. */
 #define SURVEY_BY_APP SUMMARY_DOWNTIME
 /* As SURVEY_FAILED_BY: the row has ended before its fault began. */
-#define SURVEY_BEFORE_FAULT SUMMARY_NUMBERS
+#define SURVEY_BEFORE_FAULT SUMMARY_METRIC_COUNT
 
 extern const struct results_kind survey_results;
 

@@ -9,4 +9,4 @@
 #include "campaign/reporter.h"
 
 /* Returns the exit code. */
-int test_play(const struct test_request *request, const struct reporter_request *output);
+int test_execute(const struct test_request *request, const struct reporter_request *output);

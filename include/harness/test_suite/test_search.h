@@ -1,6 +1,6 @@
 /* The searches of `test`, and what they have in common. Each adds to the results of one reporter:
  *
- *   - an entry for a failure, given to reporter_take(), with the story and the command that repeats
+ *   - an entry for a failure, given to reporter_add(), with the story and the command that repeats
  *     it. Its first remark says how it was found. Any entry that does not pass is told in full.
  *   - totals, from which its describe function says what was covered, also of added-up shards.
  *   - results_add_checked(), which decides whether two leaders could have been seen at all.
@@ -29,7 +29,7 @@ enum test_search { SEARCH_SCENARIOS, SEARCH_RANDOM, SEARCH_MODEL, TEST_SEARCHES 
 #define RANDOM_GROUP "random faults"
 #define MODEL_GROUP "model check"
 
-enum { TEST_USUAL_NODES = 3 };
+enum { TEST_DEFAULT_NODES = 3 };
 
 /* How soon programs must have a leader after the faults, unless --recover says.  It allows ten
  * elections of a program whose timeout is two or three seconds. */
@@ -49,12 +49,12 @@ struct test_request {
 
     struct number_range nodes, seeds; /* position 0 is seeds.first */
     bool has_nodes, has_seeds;        /* they were given; else the seeds are endless */
-    const char *const *tells;
-    int tell_count;
+    const char *const *messages;
+    int message_count;
 
-    bool shrinks;
+    bool should_shrink;
     int64_t faults_us; /* --set fault-time, or 0 */
-    enum { LASTING_NO, LASTING_YES, LASTING_ONLY } lasting;
+    enum { PERMANENT_NO, PERMANENT_YES, PERMANENT_ONLY } permanent_faults;
 
     const struct model_request *model;
 };
@@ -62,14 +62,14 @@ struct test_request {
 /* symbol, key in JSON, and how shards add up */
 #define TEST_TOTALS(X)                                                                             \
     X(RANDOM_RUNS, "random_runs", SUM)                                                             \
-    X(LASTING_RUNS, "lasting_runs", SUM) /* of those */                                            \
+    X(PERMANENT_FAULT_RUNS, "lasting_runs", SUM) /* of those */                                    \
     X(TAKEOVER_RUNS, "takeover_runs", SUM)                                                         \
-    X(RANDOM_RUNS_DUE, "random_runs_due", MAXIMUM)                                                 \
+    X(RANDOM_RUNS_REQUIRED, "random_runs_due", MAXIMUM)                                            \
     X(FAULTS, "faults", SUM)                                                                       \
     X(WORST_FAILOVER, "worst_failover_us", MAXIMUM)                                                \
     X(WORST_OUTAGE, "worst_outage_us", MAXIMUM)                                                    \
     X(WORST_SPLIT_BRAIN, "worst_split_brain_us", MAXIMUM)                                          \
-    X(WORST_LINGERING, "worst_lingering_us", MAXIMUM)                                              \
+    X(WORST_STALE_LEADER, "worst_lingering_us", MAXIMUM)                                           \
     X(WORST_RECOVERY, "worst_recovery_us", MAXIMUM)                                                \
     X(SITUATIONS, "situation_bits", BITS)    /* that were seen, or cannot occur */                 \
     X(REQUIRED, "required_bits", BITS)       /* as run_spec.required */                            \
@@ -78,9 +78,9 @@ struct test_request {
     X(CLUSTER_RUNS, "cluster_runs", SUM)                                                           \
     X(CLUSTERS_PASSED, "clusters_passed", SUM)                                                     \
     X(CLUSTERS_FAILED, "clusters_failed", SUM)                                                     \
-    X(CLUSTERS_UNPLAYABLE, "clusters_unplayable", SUM)                                             \
-    X(CLUSTERS_IN_DOUBT, "clusters_in_doubt", SUM)                                                 \
-    X(CLUSTERS_OPEN, "clusters_open", SUM)                                                         \
+    X(CLUSTERS_UNEXECUTABLE, "clusters_unplayable", SUM)                                           \
+    X(CLUSTERS_OVERLOADED, "clusters_in_doubt", SUM)                                               \
+    X(CLUSTERS_INCONCLUSIVE, "clusters_open", SUM)                                                 \
     X(CLUSTERS_NOT_REJOINED, "clusters_not_rejoined", SUM) /* among those that have passed */      \
     X(CLUSTERS_REPEATING, "clusters_with_repeated_writes", SUM)                                    \
     X(CLUSTERS_RESTARTING, "clusters_with_client_restarts", SUM)                                   \
@@ -91,7 +91,7 @@ struct test_request {
     X(CLUSTERS_NEEDED, "clusters_needed", MAXIMUM) /* so many must pass */                         \
     X(MODEL_STATES, "model_states", SUM)
 
-enum { TEST_RUNS_LEAST = 20 }; /* fewer random runs show too little */
+enum { TEST_RUNS_MIN = 20 }; /* fewer random runs show too little */
 
 enum test_total {
 #define X(symbol, ...) TOTAL_##symbol,
@@ -103,7 +103,7 @@ static inline bool test_has_search(const struct test_request *request, enum test
     return (request->searches >> search & 1) != 0;
 }
 
-/* Returns how many seeds were given, or CAMPAIGN_ENDLESS. */
+/* Returns how many seeds were given, or CAMPAIGN_UNBOUNDED. */
 uint64_t test_seed_count(const struct test_request *request);
 
 int64_t test_recover_us(const struct test_request *request);
@@ -113,13 +113,13 @@ bool test_is_over(const struct results *results);
 
 /* Does a run say nothing about the nodes?  A signal may have reached the programs, too, and then
  * it is no mistake that they end. */
-bool test_run_is_void(const struct run_result *result);
+bool test_run_was_interrupted(const struct run_result *result);
 
 /* Returns the needs of options (report/option_needs.h) that a test of this subject does not meet
  * if it has only these searches, a bit for each. */
 unsigned test_unmet_needs(unsigned searches, const struct subject *subject);
 
 /* Gives the entry the command that runs only scenarios or only random faults, with one seed.
- * `lasting` is a value for --set lasting, or NULL. */
+ * `permanent_faults` is a value for --set lasting, or NULL. */
 void test_add_repeat(struct results *results, struct entry *entry, enum test_search search,
-                     uint64_t seed, const char *lasting);
+                     uint64_t seed, const char *permanent_faults);

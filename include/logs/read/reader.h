@@ -18,11 +18,11 @@ void log_reader_close(struct log_reader *self); /* NULL is allowed; frees its in
 /* Adds the rules of one system, replacing any with the same name.  The name is `path` without
  * folder and `.logs`; `text` is copied.  Only allowed before the first line is read or explained.
  * ERR_USAGE: "PATH:LINE:COLUMN: what is wrong". */
-enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
-                          size_t length, struct err_info *info);
+enum err log_reader_add_rules(struct log_reader *self, const char *path, const char *text,
+                              size_t length, struct err_info *info);
 
 /* Has it rules for the system of this name? */
-bool log_reader_knows(const struct log_reader *self, const char *system);
+bool log_reader_has_system(const struct log_reader *self, const char *system);
 
 /* Call after reading.  ERR_TRACE: none of the inputs was a log. */
 enum err log_reader_check(const struct log_reader *self, struct err_info *info);

@@ -9,4 +9,4 @@
  *
  * Either may stand in strings of JSON or cells of CSV, whose quotes stay as they are.  The words
  * of a sentence are no value: `bad password: try again`. */
-void secrets_hide(char *line);
+void secrets_redact(char *line);

@@ -5,15 +5,15 @@
 
 struct analysis;
 
-enum account_extent {
-    ACCOUNT_BRIEF, /* only the latest rows of each long list */
-    ACCOUNT_ALL,   /* every row */
+enum log_report_detail {
+    LOG_REPORT_BRIEF, /* only the latest rows of each long list */
+    LOG_REPORT_ALL,   /* every row */
 };
 
-/* Adds the answer.  If `picture` is not NULL, it draws who led when into that empty timeline, which
- * the document borrows and the caller frees. */
-void account_add(struct document *out, const struct analysis *analysis, enum account_extent extent,
-                 struct timeline *picture);
+/* Adds the answer.  If `timeline` is not NULL, it draws who led when into that empty timeline,
+ * which the document borrows and the caller frees. */
+void log_report_add(struct document *out, const struct analysis *analysis,
+                    enum log_report_detail detail, struct timeline *timeline);
 
 /* The name of the system, for a title. */
-const char *account_subject(const struct analysis *analysis);
+const char *log_report_title(const struct analysis *analysis);

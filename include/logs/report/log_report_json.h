@@ -6,4 +6,4 @@
 struct analysis;
 
 /* Writes every statement. */
-void account_json_write(FILE *file, const struct analysis *analysis);
+void log_report_json_write(FILE *file, const struct analysis *analysis);

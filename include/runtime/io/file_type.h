@@ -14,18 +14,18 @@ enum { TRACE_LINE_READ_BYTES = 1 << 20 };
 #define RESULTS_KEY "results_of"
 #define RESULTS_BEGIN "{\"" RESULTS_KEY "\":"
 
-enum content {
-    CONTENT_TRACE,
-    CONTENT_RESULTS, /* of --format json, perhaps among lines of progress */
-    CONTENT_OTHER,   /* a log, if anything */
-    CONTENT_NOTHING, /* empty, or unreadable */
+enum file_type {
+    FILE_TYPE_TRACE,
+    FILE_TYPE_RESULTS, /* of --format json, perhaps among lines of progress */
+    FILE_TYPE_OTHER,   /* a log, if anything */
+    FILE_TYPE_EMPTY,   /* empty, or unreadable */
 };
 
 /* Opens the file and looks at two lines, as the first may be damaged.  They stay unread in *file,
  * so this suits a pipe.  The caller closes it in any case.  Errors as lines_open(). */
-enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
-                            struct err_info *info);
+enum err file_type_peek(struct lines *file, const char *path, enum file_type *out,
+                        struct err_info *info);
 
-/* Looks only into a regular file: a pipe can be read only once, and counts as CONTENT_OTHER like a
- * folder.  False: no memory.  Other errors are left to whoever reads the file. */
-bool trace_or_logs_sniff(const char *path, enum content *out);
+/* Looks only into a regular file: a pipe can be read only once, and counts as FILE_TYPE_OTHER like
+ * a folder.  False: no memory.  Other errors are left to whoever reads the file. */
+bool file_type_detect(const char *path, enum file_type *out);

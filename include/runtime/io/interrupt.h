@@ -8,6 +8,6 @@
 void signals_install(void);
 /* The first signal noted, or 0. */
 int signals_pending(void);
-/* After a signal a command has two seconds to end.  With `slow` it gets long enough to take slow
+/* After a signal a command has two seconds to end.  With `is_slow` it gets long enough to take slow
  * nodes down, and without it the two seconds again.  It does nothing if no signal has come. */
-void signals_renew_grace(bool slow);
+void signals_renew_grace(bool is_slow);

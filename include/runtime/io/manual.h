@@ -9,14 +9,14 @@
 struct manual {
     FILE *out;
     bool markdown;
-    int columns;   /* text: the longest line; 0: nothing is wrapped */
-    int width;     /* text: the column at which a row's description begins, less one */
-    bool indented; /* rows are below a heading */
-    bool begun;    /* something has been printed */
+    int columns;     /* text: the longest line; 0: nothing is wrapped */
+    int name_width;  /* text: the column at which a row's description begins, less one */
+    bool indented;   /* rows are below a heading */
+    bool has_output; /* something has been printed */
 };
 
 /* Prints a heading, which must not be empty. */
-void manual_head(struct manual *self, const char *title);
+void manual_heading(struct manual *self, const char *title);
 
 /* Prints a name and its description. */
 void manual_row(struct manual *self, const char *name, const char *description);
@@ -25,6 +25,6 @@ void manual_row(struct manual *self, const char *name, const char *description);
  * lines are shell commands. */
 void manual_lines(struct manual *self, const char *text);
 
-/* Prints `lead` and then `text`, which has no newlines.  The text is wrapped, and its further lines
- * are indented to where it began. */
-void manual_wrap(struct manual *self, const char *lead, const char *text);
+/* Prints `prefix` and then `text`, which has no newlines.  The text is wrapped, and its further
+ * lines are indented to where it began. */
+void manual_wrap(struct manual *self, const char *prefix, const char *text);

@@ -41,6 +41,6 @@ void print_lines_until(FILE *out, const char *string, const char *end);
 bool print_is_unicode(void);
 /* Returns the line with the numbers of a run, in ASCII unless print_is_unicode().  `style` is as
  * for summary_describe(). */
-struct line_text print_numbers(const struct summary *summary, unsigned style);
+struct line_text print_format_metrics(const struct summary *summary, unsigned style);
 
 #define VERDICT_INDENT "      " /* of the lines below a verdict */

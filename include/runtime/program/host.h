@@ -27,19 +27,19 @@ enum { HOST_LINE_BYTES = PROGRAM_LINE_BYTES + 1024 };
 enum { HOST_LINK_BYTES = 4 << 20, HOST_ENVELOPE_BYTES = 1024 };
 
 /* Each is reported once in a run, since all nodes run the same program. */
-enum host_mistake {
-    MISTAKE_LINE,
-    MISTAKE_FIELD,
-    MISTAKE_RECEIVER,
-    MISTAKE_LENGTH,
-    MISTAKE_SILENCE,
-    MISTAKE_BACKLOG,
-    MISTAKE_EXTRA,
-    MISTAKE_REPEAT,
-    MISTAKE_FLOOD,
+enum protocol_error {
+    PROTOCOL_ERROR_LINE,
+    PROTOCOL_ERROR_FIELD,
+    PROTOCOL_ERROR_RECEIVER,
+    PROTOCOL_ERROR_LENGTH,
+    PROTOCOL_ERROR_NO_RESPONSE,
+    PROTOCOL_ERROR_BACKLOG,
+    PROTOCOL_ERROR_EXTRA_OUTPUT,
+    PROTOCOL_ERROR_NONDETERMINISM,
+    PROTOCOL_ERROR_FLOOD,
     /* only worth a note */
-    REMARK_SERVICE,
-    REMARK_RESIGN,
+    PROTOCOL_NOTE_SERVICE,
+    PROTOCOL_NOTE_RESIGN,
 };
 
 /* With --set leader-sends: the leaders' messages that a node got lately.  If it passes one on, that
@@ -57,21 +57,22 @@ struct relay {
 
 struct host_node {
     struct process process;
-    struct rng rng;               /* draws the seeds that it is given */
-    bool begun;                   /* has been given the `init` of its next life */
-    bool dies_midway;             /* in its next answer */
-    unsigned mistakes;            /* bits of enum host_mistake */
-    uint32_t lines;               /* that it wrote in this life */
-    uint32_t owes;                /* `state` lines, one for each line that it got in this life */
-    bool unanswered;              /* has got a line since its last `state` */
-    char asked[EVENT_WORD_BYTES]; /* the type of the line that it is answering … */
-    int64_t asked_local_us;       /* … and when it got that line */
+    struct rng rng;             /* draws the seeds that it is given */
+    bool is_init_sent;          /* has been given the `init` of its next life */
+    bool dies_mid_response;     /* in its next answer */
+    unsigned protocol_errors;   /* bits of enum protocol_error */
+    uint32_t lines;             /* that it wrote in this life */
+    uint32_t pending_responses; /* `state` lines, one for each line that it got in this life */
+    bool is_response_due;       /* has got a line since its last `state` */
+    char request_type[EVENT_WORD_BYTES]; /* the type of the line that it is answering … */
+    int64_t request_local_us;            /* … and when it got that line */
     /* what it reports */
-    bool has_reported;         /* has ever sent a `state` … */
-    bool has_memory, wakes;    /* … with `memory`; with a time to wake it */
-    bool names_leader, silent; /* … with `leader`; its last ROLE event said that it has not */
-    struct reported reported;
-    char why[64];
+    bool has_reported;          /* has ever sent a `state` … */
+    bool has_memory, uses_wake; /* … with `memory`; with a time to wake it */
+    bool names_leader,
+        is_leader_unreported; /* … with `leader`; its last ROLE event said that it has not */
+    struct reported_state reported;
+    char reason[64];
     char *memory;                          /* JSON, owned, or NULL */
     int64_t wake_local_us, lease_local_us; /* or TIME_NEVER */
     struct relay relay;
@@ -88,16 +89,16 @@ struct host {
     struct launcher *launcher; /* borrowed */
     char command[PROGRAM_COMMAND_BYTES];
     struct host_node node[NODES_MAX];
-    size_t waiting[NODES_MAX][NODES_MAX]; /* bytes on each link */
-    bool no_memory;                       /* the run is over */
-    bool stuck;                           /* has reported that nothing can happen any more */
-    unsigned mistakes;                    /* of all nodes */
-    struct survival survives;             /* as in the last `init_ok` */
-    int64_t missed_us;                    /* see host_missed_limit() */
+    size_t queued_bytes[NODES_MAX][NODES_MAX]; /* bytes on each link */
+    bool no_memory;                            /* the run is over */
+    bool is_deadlock_reported;                 /* has reported that nothing can happen any more */
+    unsigned protocol_errors;                  /* of all nodes */
+    struct fault_tolerance survives;           /* as in the last `init_ok` */
+    int64_t missed_timeout_us;                 /* see host_set_missed_timeout() */
     /* Set in virtual time, where no time passes during an answer: called after each line to a
      * program. */
-    void (*lockstep)(struct host *self, uint8_t node);
-    struct line_head head; /* of the last line to any program … */
+    void (*on_lockstep_line)(struct host *self, uint8_t node);
+    struct line_envelope head; /* of the last line to any program … */
     size_t body_at, line_bytes;
     char line[HOST_LINE_BYTES]; /* … and all of it */
 };
@@ -112,31 +113,31 @@ void host_init(struct host *self, const struct trace_header *header, const char 
 void host_close(struct host *self, int64_t timeout_ns);
 
 /* Ends a node's life, as sim_kill() does.  Its process goes on. */
-void host_end_life(struct host *self, uint8_t node);
+void host_end_incarnation(struct host *self, uint8_t node);
 
 /* Likewise, but kills the process, too. */
 void host_kill(struct host *self, uint8_t node);
 
-/* Emits ERROR and STOP for a node whose program has ended by itself.  `how` is the text of
+/* Emits ERROR and STOP for a node whose program has ended by itself.  `exit_status` is the text of
  * process_describe_exit(); if it is NULL, the process is asked. */
-void host_ended(struct host *self, uint8_t node, const char *how);
+void host_handle_exit(struct host *self, uint8_t node, const char *exit_status);
 
 /* Emits events for what is new in a PARSED_STATE. */
-void host_state(struct host *self, uint8_t node, const struct parsed_line *state);
+void host_handle_state(struct host *self, uint8_t node, const struct parsed_line *state);
 
 /* Emits an ERROR event about a node, or with NODE_NONE about all. */
 void host_error(struct host *self, uint8_t node, const char *text);
 
 /* The next ERROR event is that a limit of this length has just passed in real time, for which a
  * busy machine may be to blame.  0 takes that back. */
-void host_missed_limit(struct host *self, int64_t limit_us);
+void host_set_missed_timeout(struct host *self, int64_t limit_us);
 
 /* Emits an ERROR event with the node's name before the text, unless any node has made this
  * mistake before.  A REMARK_... is only a note, and only in real time. */
-void host_report_mistake(struct host *self, uint8_t node, enum host_mistake mistake,
-                         const char *format, ...) __attribute__((format(printf, 4, 5)));
+void host_report_protocol_error(struct host *self, uint8_t node, enum protocol_error error,
+                                const char *format, ...) __attribute__((format(printf, 4, 5)));
 
-/* Starts the node's program unless it runs, and writes it `init`.  ring_start() does this if the
+/* Starts the node's program unless it runs, and writes it `init`.  network_start() does this if the
  * caller has not.  Errors as process_start(). */
 enum err host_init_node(struct host *self, uint8_t node, struct err_info *info);
 
@@ -150,4 +151,5 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
 
 /* Reports an answer that is not whole, of a program that still runs.  timeout_ns is how long we
  * have waited for it. */
-void host_report_answer(struct host *self, uint8_t node, enum answer_end end, int64_t timeout_ns);
+void host_report_response(struct host *self, uint8_t node, enum response_status status,
+                          int64_t timeout_ns);

@@ -12,10 +12,11 @@
 
 enum lockstep_kind {
     LOCKSTEP_PLAIN,
-    LOCKSTEP_TWINS, /* each program has a twin that gets the same lines and must answer the same */
+    LOCKSTEP_CHECK_DETERMINISM, /* each program has a twin that gets the same lines and must answer
+                                   the same */
 };
 
-/* Starts all programs at time 0.  Borrows the launcher.  ERR_NO_START: see startup_check.h.
+/* Starts all programs at time 0.  Borrows the launcher.  ERR_START_FAILED: see startup_check.h.
  *   out  to be closed by (*out)->ring.kind->close(), then freed; NULL on failure */
 enum err lockstep_open(const struct trace_header *header, const char *command,
                        struct launcher *launcher, enum lockstep_kind kind, struct event_sink *sink,
@@ -23,7 +24,7 @@ enum err lockstep_open(const struct trace_header *header, const char *command,
 
 /* Returns the faults that the programs have said they survive: a bit for each enum
  * survivable_fault.  `sim` comes from lockstep_open(). */
-struct survival lockstep_survives(const struct sim *sim);
+struct fault_tolerance lockstep_survives(const struct sim *sim);
 
 /* Have all its programs handed over their `memory`? */
 bool lockstep_has_memory(const struct sim *sim);

@@ -29,7 +29,7 @@ enum {
     STATE_HAS_LEADER = 1 << 2,
     STATE_HAS_WAKE = 1 << 3,
     STATE_HAS_LEASE = 1 << 4,
-    STATE_HAS_WHY = 1 << 5,
+    STATE_HAS_REASON = 1 << 5,
     STATE_HAS_MEMORY = 1 << 6,
     STATE_HAS_VOTERS = 1 << 7,
 };
@@ -45,33 +45,33 @@ struct parsed_line {
     int64_t msg_id; /* -1: none */
     /* MESSAGE */
     uint8_t to;
-    bool answers;   /* it has an `in_reply_to` */
-    bool names_src; /* it says that it is from `src`; NODE_NONE: from ringleader */
+    bool is_reply; /* it has an `in_reply_to` */
+    bool has_src;  /* it says that it is from `src`; NODE_NONE: from ringleader */
     uint8_t src;
     /* READY */
-    struct survival survives;
+    struct fault_tolerance survives;
     /* STATE */
     unsigned fields; /* STATE_HAS_… */
     char role[EVENT_WORD_BYTES];
-    int64_t wake_us;   /* from now; TIME_NEVER for null */
-    int64_t lease_us;  /* from now; 0: it holds none */
-    bool denies_lease; /* `lease_ms` is null: that ends a lease, but is no STATE_HAS_LEASE */
-    const char *why, *memory;
+    int64_t wake_us;    /* from now; TIME_NEVER for null */
+    int64_t lease_us;   /* from now; 0: it holds none */
+    bool is_lease_null; /* `lease_ms` is null: that ends a lease, but is no STATE_HAS_LEASE */
+    const char *reason, *memory;
     struct voter_view view; /* its `voters` */
 };
 
 /* What a program has reported by its `state` lines.  Padding is zero, for memcmp(). */
-struct reported {
-    bool says_role; /* ever; if not, it leads when it names itself as leader or has a lease */
+struct reported_state {
+    bool has_role;  /* ever; if not, it leads when it names itself as leader or has a lease */
     uint32_t term;  /* the last one, perhaps from an earlier life; TERM_NONE */
     uint8_t leader; /* whom it follows; itself while it leads; NODE_NONE */
     char role[EVENT_WORD_BYTES];
-    uint8_t standing;       /* enum standing; this and the view outlast a crash */
+    uint8_t standing;       /* enum voter_status; this and the view outlast a crash */
     struct voter_view view; /* whom it counts as voters */
 };
 
 /* Is the role that the program reported last that of a leader? */
-static inline bool reported_leads(const struct reported *self) {
+static inline bool reported_is_leader(const struct reported_state *self) {
     return role_by_name(self->role) == ROLE_LEADER;
 }
 
@@ -79,7 +79,7 @@ static inline bool reported_leads(const struct reported *self) {
 #define WALL_EPOCH_MS INT64_C(1893456000000)
 
 /* What comes before the body of a line to a program. */
-struct line_head {
+struct line_envelope {
     uint8_t from, to; /* from NODE_NONE: ringleader */
     int64_t now_ms;
     int64_t clock_offset_ms; /* `wall_ms` is WALL_EPOCH_MS + now_ms + this */
@@ -92,39 +92,40 @@ struct line_head {
 struct short_text program_peer_name(const struct trace_header *header, uint8_t node);
 
 /* A line to a program is this, a body, and `}`. */
-void program_begin_line(const struct trace_header *header, const struct line_head *head,
+void program_begin_line(const struct trace_header *header, const struct line_envelope *envelope,
                         struct text *out);
 
-/* Writes the body of `init`.  `stored` is what the node has on its disk, or NULL, and `life` counts
- * its starts from 1; programs for Maelstrom get neither. */
+/* Writes the body of `init`.  `stored` is what the node has on its disk, or NULL, and `incarnation`
+ * counts its starts from 1; programs for Maelstrom get neither. */
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
-                      uint32_t life, struct text *out);
+                      uint32_t incarnation, struct text *out);
 
 /* Parses a line that a program wrote into *out.  Returns false if it is wrong, and *wrong (empty,
  * or NULL) says how.  *out is then IGNORED, or a STATE without the wrong fields.  An UNKNOWN line
  * may fill *wrong, too. */
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
-                   struct parsed_line *out, struct text *wrong);
+                   struct parsed_line *out, struct text *error);
 
 /* What is new in a `state`; each is an event. */
 enum {
-    REPORTS_ROLE = 1 << 0,   /* another role or term */
-    REPORTS_LEADS = 1 << 1,  /* it leads: from now, in another term, or for longer */
-    REPORTS_FOLLOW = 1 << 2, /* another leader, or the same one in another term */
-    REPORTS_VOTERS = 1 << 3, /* another view of who votes */
+    CHANGED_ROLE = 1 << 0,       /* another role or term */
+    CHANGED_LEADERSHIP = 1 << 1, /* it leads: from now, in another term, or for longer */
+    CHANGED_LEADER = 1 << 2,     /* another leader, or the same one in another term */
+    CHANGED_VOTERS = 1 << 3,     /* another view of who votes */
 };
 
 /* Returns the reports of a node that has never started. */
-struct reported reported_none(void);
+struct reported_state reported_none(void);
 
 /* Returns the part of a node's reports that outlasts a crash.  That is its last term, to notice if
  * terms fall, whether it has ever named a role, and what it has said about who votes. */
-struct reported reported_dead(const struct reported *self);
+struct reported_state reported_after_crash(const struct reported_state *self);
 
 /* Makes the node a follower without a leader, as at the start of a life. */
-void reported_restart(struct reported *self);
+void reported_restart(struct reported_state *self);
 
 /* Takes a `state` of `node` into what it has reported so far, and returns the REPORTS_... bits for
  * what is new.  A field that is left out keeps its value, but is not claimed again: a new term
  * alone claims neither to lead nor to follow in it. */
-unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state);
+unsigned reported_update(struct reported_state *self, uint8_t node,
+                         const struct parsed_line *state);

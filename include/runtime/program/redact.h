@@ -17,7 +17,7 @@ enum { REDACT_LIST_BYTES = 32768 };
 
 /* Makes a secret known to this process for good, also as a URL and as JSON spell it.  Only one
  * thread may add; others may redact meanwhile.  False: there is no room for it. */
-bool redact_learn(const char *secret);
+bool redact_register(const char *secret);
 /* Returns all that is known, a secret on each line, for redact_inherit() in another process. */
 const char *redact_list(void);
 void redact_inherit(const char *inherited);

@@ -6,4 +6,5 @@
 
 /* Adds the first difference, with both values: `peers[1].id` of its "hello" was 7, and 9.  Of long
  * values it shows the part that differs.  Hidden characters are made visible. */
-void contrast_answers(const struct answer *first, const struct answer *second, struct text *out);
+void response_diff_describe(const struct response *first, const struct response *second,
+                            struct text *out);

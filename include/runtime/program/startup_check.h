@@ -11,7 +11,7 @@
 #include "runtime/program/process.h"
 
 /* Takes what a program has answered in a node's first life, and how that ended.  Returns
- * ERR_NO_START, with the program's own error and the way to test a server, or ERR_NONE. */
-enum err first_answer_check(const struct trace_header *header, const struct process *process,
-                            const struct answer *answer, enum answer_end end,
-                            struct err_info *info);
+ * ERR_START_FAILED, with the program's own error and the way to test a server, or ERR_NONE. */
+enum err startup_check_response(const struct trace_header *header, const struct process *process,
+                                const struct response *response, enum response_status status,
+                                struct err_info *info);

@@ -31,7 +31,7 @@ struct catalog {
 const struct catalog *catalog_in_use(void);
 
 /* Returns its nth entry, or NULL after the last. */
-const struct builtin *catalog_entry(int nth);
+const struct builtin *catalog_entry(int index);
 /* Returns the entry that a command's first word names, or NULL. */
 const struct builtin *catalog_find(const char *command);
 /* Returns the scenario of this name, or NULL. */

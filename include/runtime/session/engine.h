@@ -18,8 +18,8 @@
 
 /* What drives simulated time. */
 enum engine_clock {
-    CLOCK_ASKED, /* as fast as events are asked for */
-    CLOCK_PACED, /* real time */
+    CLOCK_ON_DEMAND, /* as fast as events are asked for */
+    CLOCK_PACED,     /* real time */
 };
 
 /* What engine_next() does while no event is due. */
@@ -35,10 +35,10 @@ struct engine {
     struct cluster *cluster;
     struct trace_source *trace_source;
 
-    struct ring *ring;      /* of sim or cluster */
-    bool own_clocks;        /* some nodes have a clock that ignores engine_speed() */
-    uint32_t permille;      /* the first speed of the last engine_speed(); 0: there was none */
-    uint32_t read_permille; /* how much of a trace's file is read; 0 for a pipe */
+    struct network *network; /* of sim or cluster */
+    bool has_own_clocks;     /* some nodes have a clock that ignores engine_set_speed() */
+    uint32_t permille;       /* the first speed of the last engine_set_speed(); 0: there was none */
+    uint32_t read_permille;  /* how much of a trace's file is read; 0 for a pipe */
     bool stopped;
     enum err err;
     struct err_info info;
@@ -61,7 +61,7 @@ enum err engine_open_trace(struct engine *self, const char *path, struct trace_h
 void engine_close(struct engine *self);
 
 /* Takes the next event up to until_us, a limit that a trace source ignores. */
-enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
+enum engine_status engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out);
 
 /* Runs the next step of an unpaced simulator, and passes its events straight to `sink`, which must
@@ -89,9 +89,10 @@ void engine_submit(struct engine *self, const struct command *commands, int coun
  * paced. */
 void engine_pause(struct engine *self, bool paused);
 
-/* Sets the speed of the clock, in thousandths of real time: `permille` now, and `then` from
- * change_us on.  See pacer_speed(). */
-void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then);
+/* Sets the speed of the clock, in thousandths of real time: `permille` now, and `later_permille`
+ * from change_us on.  See pacer_set_speed(). */
+void engine_set_speed(struct engine *self, uint32_t permille, int64_t change_us,
+                      uint32_t later_permille);
 
 /* Runs the clock for `us` more, and then pauses it.  See pacer_run_for(). */
 void engine_run_for(struct engine *self, int64_t us);

@@ -24,7 +24,7 @@ void programs_close(void);
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info);
 /* Writes a built-in file into the launcher's folder, unless it is there already, and adds its path
  * to `path`.  The launcher must be open.  The file is called NAME + ending.  ERR_WRITE. */
-enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
+enum err programs_unpack(const struct builtin *file, const char *suffix, struct text *path,
                          struct err_info *info);
 
 /* Is there an executable of this name on PATH?  True also if PATH is not set. */
@@ -36,23 +36,24 @@ enum err programs_find(const char *command, struct err_info *info);
 
 /* Marks the command that a trace names as untrusted: it is never started.  Call it before
  * anything runs. */
-void programs_from_trace(const char *command);
+void programs_set_untrusted(const char *command);
 
 /* Sets the user's own command, which is started in place of an untrusted one. */
-void programs_instead(const char *command);
+void programs_set_trusted(const char *command);
 
 /* Returns ERR_USAGE if this is the untrusted command, and the user has not given the same. */
-enum err programs_refuse_untrusted(const char *command, struct err_info *info);
+enum err programs_reject_untrusted(const char *command, struct err_info *info);
 
 /* Does the run that starts now give each node a twin, to test whether the program is
- * deterministic?  Only the first run that asks does, or those of programs_first_seed(). */
-bool programs_have_twins(uint64_t seed);
+ * deterministic?  Only the first run that asks does, or those of programs_set_determinism_seed().
+ */
+bool programs_claim_determinism_check(uint64_t seed);
 
 /* Where many runs start at once, this chooses the seed whose runs have twins. */
-void programs_first_seed(uint64_t seed);
+void programs_set_determinism_seed(uint64_t seed);
 
 /* Ends the twins, if this is the seed that has them. */
-void programs_end_twins(uint64_t seed);
+void programs_end_determinism_check(uint64_t seed);
 
 /* Does the user vouch for the machine, so that its load is to excuse no failure? */
-bool programs_assume_quiet(void);
+bool programs_assume_idle_machine(void);

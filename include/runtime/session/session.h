@@ -29,18 +29,18 @@ struct session_options {
     const struct scenario *scenario;   /* borrowed; NULL: none */
     enum engine_clock clock;
     bool interactive;         /* the caller reads along and ends the run; else it ends by itself */
-    int64_t for_us;           /* run at least this long */
-    bool settles;             /* at its end, wait for a single leader if it has had a start-up */
-    bool observes_last_fault; /* see session_observed_us() */
-    bool skips_member_check;  /* see struct unfinished */
+    int64_t min_duration_us;  /* run at least this long */
+    bool waits_for_leader;    /* at its end, wait for a single leader if it has had a start-up */
+    bool observes_last_fault; /* see session_observation_end_us() */
+    bool skips_member_check;  /* see struct pending_work */
 };
 
 struct session {
-    struct event_sink sink; /* the monitor's; put is NULL once the session is closed */
-    struct event_sink *to;  /* borrowed, or NULL: gets each event before the state does */
+    struct event_sink sink;      /* the monitor's; put is NULL once the session is closed */
+    struct event_sink *observer; /* borrowed, or NULL: gets each event before the state does */
     struct trace_header header;
     struct engine engine;
-    struct player player;
+    struct runner runner;
     const struct scenario *scenario; /* that it was opened with */
     int expect_count;
     struct trace_file trace;
@@ -48,25 +48,25 @@ struct session {
     bool interactive;
     bool defers_signals; /* while the caller has this set, none ends the run */
     bool recorded;       /* events are numbered and judged already */
-    bool settles;
+    bool waits_for_leader;
     bool observes_last_fault;
     bool skips_member_check;
     struct observation observation;
     /* The subject's last command, from when it is submitted until its event; else NULL. */
     const struct command_info *awaited_command;
-    bool gives_up;              /* the note that says so has been submitted */
+    bool has_timed_out;         /* the note that says so has been submitted */
     struct wait_handle waiting; /* for the line on stderr that tells of a long wait, */
     int64_t waiting_since_us;   /* when that wait began, */
-    int64_t waiting_seen_ns;    /* and the real time at which its words were last renewed */
-    int64_t faulted_us;         /* the last command that acted on nodes or links */
-    int64_t for_us;
-    struct {              /* what a caller that decides about for_us is waiting for */
-        const char *what; /* borrowed; NULL: only for that time to pass */
+    int64_t waiting_updated_ns; /* and the real time at which its words were last renewed */
+    int64_t last_fault_us;      /* the last command that acted on nodes or links */
+    int64_t min_duration_us;
+    struct { /* what a caller that decides about min_duration_us is waiting for */
+        const char *description; /* borrowed; NULL: only for that time to pass */
         int64_t since_us, until_us;
     } caller_wait;
-    int64_t over_us;  /* when the scenario and for_us were over; TIME_NEVER */
-    int64_t until_us; /* the caller may set it: session_next() stops here; TIME_NEVER */
-    int64_t now_us;   /* all events up to here have been taken */
+    int64_t scenario_end_us; /* when the scenario and min_duration_us were over; TIME_NEVER */
+    int64_t until_us;        /* the caller may set it: session_next() stops here; TIME_NEVER */
+    int64_t now_us;          /* all events up to here have been taken */
     int pending_count, pending_next;
     bool is_streaming; /* inside session_stream_step(), so events are not queued */
     bool ended;
@@ -76,7 +76,7 @@ struct session {
     /* The rest is large, so session_open() does not clear it. */
     struct monitor monitor;
     struct session_expect {   /* judged while the scenario goes on */
-        struct player player; /* count 0: the slot is free */
+        struct runner runner; /* count 0: the slot is free */
         struct scenario_line line;
     } expect[SESSION_EXPECTS_MAX];
     /* To be handed out: missed deadlines, an event, and the violations that it caused. */
@@ -89,10 +89,10 @@ enum err session_open(struct session *self, const struct session_options *option
 
 /* Writes the trace to `file`, which is closed with the session unless it is stdout.  Call it
  * before the first session_next(). */
-void session_write(struct session *self, FILE *file);
+void session_write_trace(struct session *self, FILE *file);
 /* As engine_next(), but the event is numbered, judged and in the trace.  After END or FAILED the
  * verdict is, too. */
-enum engine_answer session_next(struct session *self, enum engine_wait wait, struct event *out);
+enum engine_status session_next(struct session *self, enum engine_wait wait, struct event *out);
 /* A faster alternative to session_next() for a simulation without a scenario: runs one step of the
  * simulator, and checks each event as it is emitted, without queuing it.  `after` gets the event
  * once the state includes it, and must not call into the session.  Violations go only to self->to.
@@ -116,20 +116,21 @@ enum err session_close(struct session *self);
 
 /* Returns when the last fault will have been observed, if nothing changes; 0 without
  * observes_last_fault.  The run continues until then, unless its scenario has an `end`. */
-int64_t session_observed_us(const struct session *self);
+int64_t session_observation_end_us(const struct session *self);
 /* Returns when the run will stop waiting for a single leader or for a command to finish, if
  * nothing changes; or TIME_NEVER. */
-int64_t session_give_up_us(const struct session *self);
+int64_t session_deadline_us(const struct session *self);
 /* Returns until when a run whose scenario is over goes on at most, if nothing changes. */
 int64_t session_end_us(const struct session *self);
 
 /* Plays this scenario (borrowed; NULL: none) from now on instead; its header is ignored.  A
  * recording can play none.  Returns false, with the reason in *why, if the new one does not suit
  * this run. */
-bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why);
+bool session_set_scenario(struct session *self, const struct scenario *scenario,
+                          struct err_info *info);
 /* Judges this expectation from now on.  The result is an `expect` event with line 0.  Requires that
  * the session is no recording.  Returns false, with the reason in *why, if it cannot. */
-bool session_expect(struct session *self, const struct statement *statement, struct err_info *why);
+bool session_expect(struct session *self, const struct statement *statement, struct err_info *info);
 /* Records the result of a check that the caller has made, as an `expect` event with line 0. Machine
  * load does not excuse a failure.  Requires that all events so far have been handed out. */
 void session_add_expectation(struct session *self, const char *text, bool is_met);

@@ -13,12 +13,12 @@
 
 #define PROGRAM_HOP_US (5 * US_PER_MS) /* the default; far above what a program takes to answer */
 
-#define WRITTEN_SOURCE "--scenario"
+#define INLINE_SCENARIO_SOURCE "--scenario"
 
 /* Errors and warnings.  The setup_load...() functions and setup_header() start by clearing them. */
 struct diagnostics {
     const char *source;    /* the scenario's file; borrowed */
-    int exit;              /* of the first error; EXIT_HOLDS: only warnings */
+    int exit;              /* of the first error; EXIT_PASS: only warnings */
     struct err_info first; /* that error */
     char lines[16384];     /* all, as diagnostics_print() prints them */
 };
@@ -32,7 +32,7 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
 
 /* Loads the scenario in the argument of --scenario.  The caller frees it.  Returns NULL on an
  * error. */
-struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics);
+struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics);
 
 /* Does the path name something readable other than a folder? */
 bool setup_is_file(const char *path);
@@ -40,15 +40,15 @@ bool setup_is_file(const char *path);
  * path is the user's mistake, EXIT_USAGE; any other failure is EXIT_ENVIRONMENT. */
 int setup_read(const char *path, char *out, size_t bytes, size_t *length);
 
-/* Lays `over` over the header of the scenario (NULL: the defaults), derives the timers and checks
- * all.  `source` names the scenario's file in messages, and may be NULL.  Returns false on an
- * error.  A seed that is not given is drawn at random. */
-bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
-                  struct trace_header *out, struct diagnostics *diagnostics);
+/* Lays `overrides` over the header of the scenario (NULL: the defaults), derives the timers and
+ * checks all.  `source` names the scenario's file in messages, and may be NULL.  Returns false on
+ * an error.  A seed that is not given is drawn at random. */
+bool setup_header(const struct settings *overrides, const struct scenario *scenario,
+                  const char *source, struct trace_header *out, struct diagnostics *diagnostics);
 /* Can a recorded run be checked against these limits?  If not, *why is the message for the user. */
 bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
-                        struct err_info *why);
-/* Adds an error, or with EXIT_HOLDS a warning.  Line 0 is the command line.  The first error also
+                        struct err_info *info);
+/* Adds an error, or with EXIT_PASS a warning.  Line 0 is the command line.  The first error also
  * sets self->exit and self->first. */
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message);
@@ -57,8 +57,8 @@ void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t
 int diagnostics_print(const struct diagnostics *self);
 
 /* Prints the error on stderr, and returns its exit code.  ERR_NONE and ERR_PIPE_CLOSED are
- * silent and give EXIT_HOLDS.  `info` may be NULL. */
+ * silent and give EXIT_PASS.  `info` may be NULL. */
 int exit_code_report(enum err err, const struct err_info *info);
 
 /* Prints a usage error on stderr, and returns EXIT_USAGE. */
-int setup_refuse(const char *format, ...) __attribute__((format(printf, 1, 2)));
+int setup_usage_error(const char *format, ...) __attribute__((format(printf, 1, 2)));

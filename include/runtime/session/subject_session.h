@@ -29,22 +29,22 @@ struct run_draft {
 };
 
 /* What a run has to wait for before it can end.  The texts complete "waiting for ...". */
-struct unfinished {
+struct pending_work {
     /* These nodes still carry out a command, so the scenario is not over. */
     struct node_set busy;
-    const char *busy_until; /* "the end of the backup" */
+    const char *busy_description; /* "the end of the backup" */
 
     /* An own command that is given when the scenario is over, or NULL. */
     const struct command_info *last_command;
-    const char *result; /* of that command, or NULL if none is missing */
-    bool needs_leader;  /* for that result */
-    int64_t asked_us;   /* when it was last given, or TIME_NEVER */
+    const char *result;   /* of that command, or NULL if none is missing */
+    bool needs_leader;    /* for that result */
+    int64_t submitted_us; /* when it was last given, or TIME_NEVER */
 
     /* Another, which starts the final check of the nodes that it names; or NULL. */
     const struct command_info *member_check;
 
     /* What is wrong just now, to follow the text of any wait: "; the app waits on A", or "". */
-    char trouble[EVENT_TEXT_BYTES];
+    char problem[EVENT_TEXT_BYTES];
     bool is_urgent; /* see struct session_wait */
 };
 
@@ -56,14 +56,14 @@ struct log_folder {
 
 struct subject_session {
     /* Do these settings ask for it?  NULL: `-- NAME` does, with the subject's name. */
-    bool (*is_meant)(const struct settings *settings);
+    bool (*matches)(const struct settings *settings);
     /* Fills in its defaults, before the settings are checked. */
-    void (*complete)(struct run_draft *draft);
+    void (*apply_defaults)(struct run_draft *draft);
     /* Checks, after all else, that this machine has what the run needs. */
     void (*check_machine)(const struct run_draft *draft);
     /* Checks for --dry-run what otherwise the start would show.  It may add lines for the user to
-     * `remark`, and say in *unchecked what is left, such as "the roles". */
-    enum err (*dry_run)(const struct trace_header *header, struct text *remark,
+     * `notes`, and say in *unchecked what is left, such as "the roles". */
+    enum err (*dry_run)(const struct trace_header *header, struct text *notes,
                         const char **unchecked, struct err_info *info);
 
     /* Starts its nodes in real time, as threads_open() does. */
@@ -73,7 +73,7 @@ struct subject_session {
     enum err (*simulate)(const struct trace_header *header, struct event_sink *sink,
                          struct sim **out, struct err_info *info);
     /* Changes *out, which says that nothing is unfinished. */
-    void (*find_unfinished)(const struct state *state, struct unfinished *out);
+    void (*find_pending_work)(const struct state *state, struct pending_work *out);
 
     const struct catalog *catalog; /* what it has built in; only one subject may have any */
     /* Does log_folder_open() for a path; NULL if its nodes have no logs to keep. */
@@ -88,10 +88,10 @@ static inline const struct subject_session *subject_session_of(const struct subj
 }
 
 /* Returns the subject that these settings ask for. */
-const struct subject *subject_meant(const struct settings *settings);
+const struct subject *subject_select(const struct settings *settings);
 
 /* Returns ERR_USAGE, with the message that this subject cannot run in virtual time. */
-enum err subject_refuse_simulation(const struct subject *subject, struct err_info *info);
+enum err subject_reject_simulation(const struct subject *subject, struct err_info *info);
 
 /* Makes the folder, removes earlier logs, and puts its absolute path into the header.  ERR_USAGE:
  * the subject has no logs, or there are some already that may not be removed.  Also ERR_WRITE.

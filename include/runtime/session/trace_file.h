@@ -9,7 +9,7 @@
 /* Writes header, events and verdict; each line is flushed. */
 struct trace_file {
     FILE *file;                        /* borrowed; NULL: nothing is written */
-    int failure;                       /* errno of the write that failed, or 0 */
+    int write_errno;                   /* errno of the write that failed, or 0 */
     const struct trace_header *header; /* borrowed */
 };
 

@@ -18,7 +18,7 @@ struct trace_source {
     struct trace_verdict verdict;
     int64_t t_us; /* of the last event, like seq */
     uint64_t seq;
-    bool no_wait; /* set it to get IDLE instead of waiting for a slow pipe */
+    bool is_nonblocking; /* set it to get IDLE instead of waiting for a slow pipe */
 };
 
 /* Opens a trace and reads its header.  On ERR_READ, ERR_TRACE or ERR_NO_MEMORY nothing stays open.
@@ -30,8 +30,8 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
 enum err trace_source_adopt(struct trace_source *self, struct lines file, struct err_info *info);
 
 /* Takes the next event, and checks the order of a trace's lines.  At ENGINE_END, *err is
- * ERR_CUT_SHORT if the verdict is missing. */
-enum engine_answer trace_source_next(struct trace_source *self, struct event *out, enum err *err,
+ * ERR_TRUNCATED if the verdict is missing. */
+enum engine_status trace_source_next(struct trace_source *self, struct event *out, enum err *err,
                                      struct err_info *info);
 
 /* Closes the file.  Harmless on a source that is closed already. */

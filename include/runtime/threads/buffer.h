@@ -22,7 +22,7 @@ bool buffer_reserve(struct buffer *self, size_t bytes);
 /* Appends a copy of the bytes.  Returns false without memory. */
 bool buffer_add(struct buffer *self, const void *data, size_t bytes);
 /* Of a queue of events: takes the first, if that is not after until_us. */
-bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out);
+bool buffer_pop_event(struct buffer *self, int64_t until_us, struct event *out);
 
 /* Appends a line and a newline, or neither.  Returns false if there is no memory. */
 bool buffer_add_line(struct buffer *self, const char *line, size_t length);

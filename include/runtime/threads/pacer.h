@@ -17,14 +17,14 @@ enum { PACER_PERMILLE_MIN = 4, PACER_PERMILLE_MAX = 10000 };
 
 struct pacer {
     bool paused;
-    uint32_t permille;   /* cluster seconds in 1,000 real ones */
-    int64_t change_us;   /* cluster time of the next change of speed, or TIME_NEVER */
-    uint32_t then;       /* permille after that change */
-    int64_t real_ns;     /* at this real time … */
-    int64_t cluster_us;  /* … it was this cluster time */
-    int64_t read_ns;     /* when it was last read */
-    int64_t limit_us;    /* it pauses by itself here, or TIME_NEVER */
-    int64_t left_out_ns; /* sum of the gaps that are not reported yet */
+    uint32_t permille;       /* cluster seconds in 1,000 real ones */
+    int64_t change_us;       /* cluster time of the next change of speed, or TIME_NEVER */
+    uint32_t later_permille; /* permille after that change */
+    int64_t real_ns;         /* at this real time … */
+    int64_t cluster_us;      /* … it was this cluster time */
+    int64_t read_ns;         /* when it was last read */
+    int64_t limit_us;        /* it pauses by itself here, or TIME_NEVER */
+    int64_t skipped_ns;      /* sum of the gaps that are not reported yet */
 };
 
 void pacer_init(struct pacer *self, int64_t real_ns); /* paused at 0 */
@@ -36,8 +36,8 @@ int64_t pacer_read(struct pacer *self, int64_t real_ns);
 void pacer_pause(struct pacer *self, bool paused, int64_t real_ns);
 /* Runs at `permille` until change_us (or TIME_NEVER), and at `then` afterwards.  Both are
  * clamped. */
-void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
-                 int64_t real_ns);
+void pacer_set_speed(struct pacer *self, uint32_t permille, int64_t change_us,
+                     uint32_t later_permille, int64_t real_ns);
 /* Runs for `us` more, then pauses.  No-op if the clock is running without a limit. */
 void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns);
 /* If a gap was left out since the last call, puts a CLOCK event into the sink. */

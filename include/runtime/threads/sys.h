@@ -13,25 +13,25 @@
 /* The monotonic clock of the machine. */
 int64_t sys_real_ns(void);
 
-/* The monotonic clock, subject to clock_still() and clock_pass(). */
+/* The monotonic clock, subject to clock_set_manual() and clock_advance(). */
 int64_t sys_now_ns(void);
 
 /* The time of day, in microseconds since 1970 (UTC). */
-int64_t sys_day_us(void);
+int64_t sys_wall_clock_us(void);
 /* The monotonic clock of sys_now_ns(), in microseconds. */
 static inline int64_t clock_now_us(void) {
     return sys_now_ns() / 1000;
 }
-/* Without a terminal, sys_now_ns() can stay at 0 until clock_pass() moves it.  Then a simulated run
- * shows the same screens on every machine.  Call it before the clock is first read, and not with
- * threads, which wait in real time. */
-void clock_still(void);
+/* Without a terminal, sys_now_ns() can stay at 0 until clock_advance() moves it.  Then a simulated
+ * run shows the same screens on every machine.  Call it before the clock is first read, and not
+ * with threads, which wait in real time. */
+void clock_set_manual(void);
 
-/* Has clock_still() been called? */
-bool clock_is_still(void);
+/* Has clock_set_manual() been called? */
+bool clock_is_manual(void);
 
 /* Moves sys_now_ns() forward at once. */
-void clock_pass(int64_t us);
+void clock_advance(int64_t us);
 
 /* Both ends are non-blocking and closed on exec; main() sees to it that they are not 0..2.  False:
  * errno; both are -1. */
@@ -49,7 +49,7 @@ bool sys_poll(struct pollfd *fds, unsigned count, int64_t timeout_ns);
 bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument);
 
 /* Returns NULL if this platform has threads, or else a sentence that tells the user what to do. */
-const char *sys_why_no_threads(void);
+const char *sys_threads_unavailable_reason(void);
 /* Can this platform start a program of the user's? */
 bool sys_has_processes(void);
 

@@ -43,14 +43,14 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
  * its patterns by enum work_kind, and how to reach the store. */
 #define MEMBER_NODES_VARIABLE "RINGLEADER_NODES"
 #define MEMBER_NAMES_VARIABLE "RINGLEADER_NAMES" /* --names */
-#define MEMBER_SELF_VARIABLE "RINGLEADER_SELF"   /* its letter, OUTSIDE_NAME or APP_NAME */
+#define MEMBER_SELF_VARIABLE "RINGLEADER_SELF"   /* its letter, EXTERNAL_CLIENT_NAME or APP_NAME */
 extern const char *const member_pattern_variables[WORK_ENDS + 1];
 #define MEMBER_STORE_PORTS_VARIABLE "RINGLEADER_STORE_PORTS"
 #define MEMBER_STORE_NAME_VARIABLE "RINGLEADER_STORE_NAME"
 /* The name of the node to which those ports and that host name lead. */
 #define MEMBER_ENTRY_VARIABLE "RINGLEADER_ENTRY"
 /* If this one is set, the member may be that node. */
-#define MEMBER_REACHED_VARIABLE "RINGLEADER_REACHED"
+#define MEMBER_IS_ENTRY_VARIABLE "RINGLEADER_REACHED"
 /* For an application: the command of each --app, with its index after this name, and that of
  * --request. */
 #define MEMBER_APP_VARIABLE "RINGLEADER_APP_"
@@ -60,8 +60,8 @@ extern const char *const member_pattern_variables[WORK_ENDS + 1];
 /* The list for redact_inherit(). */
 #define MEMBER_SECRETS_VARIABLE "RINGLEADER_SECRETS"
 /* What is the user's own: some of member_job_variables, or the word for a copy of a service. */
-#define MEMBER_USERS_VARIABLE "RINGLEADER_USERS"
-#define MEMBER_USERS_COPY "copy"
+#define MEMBER_USER_JOBS_VARIABLE "RINGLEADER_USERS"
+#define MEMBER_USER_INSTANCE "copy"
 
 /* In place of a delay in the request `disk`. */
 enum { DISK_FAILS = -1, DISK_FULL = -2 };

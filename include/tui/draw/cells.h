@@ -27,7 +27,7 @@ struct cell {
 };
 
 /* What a click on a cell refers to. */
-enum click_on {
+enum click_target {
     CLICK_NOTHING,
     CLICK_NODE,
     CLICK_KEY,
@@ -38,7 +38,7 @@ enum click_on {
 };
 
 struct click {
-    enum click_on on;
+    enum click_target target;
     uint32_t number; /* which node, key, row... */
 };
 
@@ -47,7 +47,7 @@ struct cells {
     int rows, cols;     /* at least 1 */
     struct click click; /* given to every cell that is drawn */
     struct cell cell[CELLS_ROWS_MAX][CELLS_COLS_MAX];
-    struct click under[CELLS_ROWS_MAX][CELLS_COLS_MAX];
+    struct click click_at[CELLS_ROWS_MAX][CELLS_COLS_MAX];
 };
 
 struct rect {
@@ -62,12 +62,12 @@ static inline int clamp(int value, int low, int high) {
 }
 
 /* Style and reverse as one number, below 2 * STYLE_COUNT. */
-static inline int cell_look(const struct cell *cell) {
+static inline int cell_style_key(const struct cell *cell) {
     return 2 * cell->style + cell->reverse;
 }
 /* Is it part of a text whose width terminals and fonts may disagree about?  True for wide and
  * combined characters and for all scripts but Latin. */
-bool cell_is_foreign(const struct cell *cell);
+bool cell_has_uncertain_width(const struct cell *cell);
 /* Appends its character and marks; nothing for a right half. */
 void cell_add_text(const struct cell *cell, struct text *out);
 
@@ -81,21 +81,25 @@ void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t 
 int cells_text(struct cells *self, struct rect clip, int row, int col, enum style style,
                const char *text);
 /* Switches reverse video on or off in `cols` cells. */
-void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse);
+void cells_set_reverse(struct cells *self, struct rect clip, int row, int col, int cols,
+                       bool reverse);
 /* The character there; 0 outside. */
 uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col);
 /* A row as text, without trailing blanks.  Returns its length in bytes. */
 int cells_row_text(const struct cells *self, int row, char *out, int bytes);
 
-/* A click on what is drawn from now until cells_end() refers to `what` with this number. */
-static inline void cells_begin(struct cells *self, enum click_on what, uint32_t number) {
-    self->click = (struct click){ what, number };
+/* A click on what is drawn from now until cells_end_clickable() refers to `target` with this
+ * number. */
+static inline void cells_begin_clickable(struct cells *self, enum click_target target,
+                                         uint32_t number) {
+    self->click = (struct click){ target, number };
 }
 /* A click on what is drawn from now on refers to nothing. */
-static inline void cells_end(struct cells *self) {
+static inline void cells_end_clickable(struct cells *self) {
     self->click = (struct click){ CLICK_NOTHING, 0 };
 }
-/* A click anywhere in the rectangle, drawn or not, refers to `what`. */
-void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number);
+/* A click anywhere in the rectangle, drawn or not, refers to `target`. */
+void cells_rect_click(struct cells *self, struct rect rect, enum click_target target,
+                      uint32_t number);
 /* What a click there refers to; CLICK_NOTHING outside the grid. */
 struct click cells_click(const struct cells *self, int row, int col);

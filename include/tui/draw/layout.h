@@ -10,9 +10,9 @@ enum { LAYOUT_COLS_MIN = 30, LAYOUT_BOXED_COLS = 100 };
 
 /* It depends on the size and the number of nodes only, so nothing moves under the cursor. */
 struct layout {
-    bool too_small;
+    bool is_too_small;
     int rows_needed;
-    bool boxed;                                           /* pages have space for frames */
+    bool is_boxed;                                        /* pages have space for frames */
     struct rect title, status, timeline, message, footer; /* no rows: not shown */
     struct rect body;                                     /* where the page draws */
     struct rect lesson;                                   /* a lesson's text, below the body */

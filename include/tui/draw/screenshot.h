@@ -8,19 +8,19 @@
 #include "tui/draw/cells.h"
 #include "tui/themes.h"
 
-enum picture_format { PICTURE_TEXT, PICTURE_ANSI, PICTURE_SVG };
+enum screenshot_format { SCREENSHOT_TEXT, SCREENSHOT_ANSI, SCREENSHOT_SVG };
 
 /* Writes the screen to `out`. */
-void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
-                   FILE *out);
+void screenshot_write(const struct cells *cells, enum screenshot_format format, enum theme theme,
+                      FILE *out);
 /* The format that a file name's .txt, .ans or .svg stands for; false for other names. */
-bool picture_format(const char *path, enum picture_format *out);
+bool screenshot_format(const char *path, enum screenshot_format *out);
 
 /* A box-drawing character as lines.  Those of a font leave gaps between the rows. */
-struct picture_stroke {
+struct screenshot_stroke {
     uint32_t rune;
     int width;
     const char *path; /* SVG, from the top left corner of a cell of 9 x 19 */
 };
 /* Returns the SVG path that draws this box character, or NULL if it is drawn as text. */
-const struct picture_stroke *picture_stroke(uint32_t rune);
+const struct screenshot_stroke *screenshot_stroke(uint32_t rune);

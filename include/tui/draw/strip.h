@@ -15,13 +15,14 @@ struct strip_item {
     char text[STRIP_TEXT_BYTES];
     enum style style;
     int weight; /* the lightest item is left out first; of equal ones the last */
-    bool right;
+    bool is_right_aligned;
     int col, cols; /* set when it is drawn; cols is 0 if it was left out */
 };
 
 struct strip {
     const char *separator;
-    bool right; /* items that are added from now on go to the right end; they must come last */
+    bool is_right_aligned; /* items that are added from now on go to the right end; they must come
+                              last */
     int count;
     struct strip_item item[STRIP_ITEMS_MAX];
 };

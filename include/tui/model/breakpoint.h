@@ -13,7 +13,7 @@
 struct dashboard;
 
 struct breakpoint {
-    bool active;
+    bool is_armed;
     struct condition condition;
     struct condition_watch watch;
     int64_t checked_us;
@@ -22,11 +22,11 @@ struct breakpoint {
 };
 
 /* `:until CONDITION`, `:until off`, or nothing to ask for it.  False: only *error is set. */
-bool breakpoint_command(struct dashboard *d, const char *words, struct statement_error *error);
+bool breakpoint_command(struct dashboard *d, const char *arguments, struct statement_error *error);
 /* In the present.  True: it is hit, and the clock is paused. */
 bool breakpoint_check(struct dashboard *d, int64_t now_us);
 /* Has the condition become true by now_us?  Time alone can do that after the last event.  A hit
  * disarms the breakpoint. */
 bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us);
 /* Answers that the breakpoint was hit, and returns the answer for the caller to add to. */
-struct text breakpoint_answer_hit(struct dashboard *d);
+struct text breakpoint_report_hit(struct dashboard *d);

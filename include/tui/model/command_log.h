@@ -17,30 +17,30 @@
 
 #pragma once
 
-enum { RECORDED_MAX = 2000, COMMAND_LOG_REPAIRS_MAX = NODES_MAX * NODES_MAX };
+enum { COMMAND_LOG_ROWS_MAX = 2000, COMMAND_LOG_REPAIRS_MAX = NODES_MAX * NODES_MAX };
 
 struct command_log {
     int count;
-    bool cut;             /* more happened than it holds */
+    bool is_truncated;    /* more happened than it holds */
     uint64_t events;      /* seen so far */
-    uint32_t broken;      /* a bit for each property that was ever violated */
+    uint32_t violated;    /* a bit for each property that was ever violated */
     int64_t commanded_us; /* of the last command */
     struct role_tracker tracker;
-    struct recorded {
+    struct command_log_entry {
         int64_t t_us;
-        enum recorded_kind {
-            RECORDED_COMMAND,
-            RECORDED_MET,     /* `text` is an expectation */
-            RECORDED_FAILED,  /* `text` is an expectation */
-            RECORDED_OUTCOME, /* `text` expects what happened after the row before */
-            RECORDED_STABLE,  /* the same, if the leader has stayed */
-            RECORDED_DAMAGE,  /* `text` expects the first violation of `property` */
+        enum command_log_kind {
+            LOGGED_COMMAND,
+            LOGGED_MET,       /* `text` is an expectation */
+            LOGGED_FAILED,    /* `text` is an expectation */
+            LOGGED_OUTCOME,   /* `text` expects what happened after the row before */
+            LOGGED_STABLE,    /* the same, if the leader has stayed */
+            LOGGED_VIOLATION, /* `text` expects the first violation of `property` */
         } kind;
         enum property property;
         struct command command;
         struct roles roles; /* of the nodes of `command` */
         char text[120];
-    } row[RECORDED_MAX];
+    } row[COMMAND_LOG_ROWS_MAX];
 };
 
 /* Takes the next event.  after: the view with this event in it. */
@@ -48,8 +48,8 @@ void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after);
 /* Sets *out to the one command that ends a fault of nodes, such as `revive` for `kill`.  Returns
  * false if there is none. */
-bool command_log_opposite(const struct subject *subject, const struct command *fault,
-                          struct command *out);
+bool command_log_inverse(const struct subject *subject, const struct command *fault,
+                         struct command *out);
 /* The commands that undo the last fault still in force at now_us; returns their number.
  *   fault  receives its row, or -1 */
 int command_log_repair(const struct command_log *self, const struct state *state, int64_t now_us,

@@ -1,4 +1,7 @@
 /* Sizes that several parts of the dashboard share. */
 #pragma once
 
-enum { TYPED_BYTES = 200, ANSWER_BYTES = 200 }; /* a line at the prompt, and the answer to it */
+enum {
+    PROMPT_LINE_BYTES = 200,
+    STATUS_MESSAGE_BYTES = 200
+}; /* a line at the prompt, and the answer to it */

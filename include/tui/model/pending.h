@@ -26,7 +26,7 @@ bool pending_would_wait(const struct dashboard *d);
 void pending_add(struct dashboard *d, enum pending_fault fault);
 /* Carries out the first fault if its leader has come, or drops all that can no longer be carried
  * out.  Call it after each intake of events. */
-void pending_continue(struct dashboard *d);
+void pending_update(struct dashboard *d);
 /* Drops all faults that wait, and says so.  Returns false if there were none. */
 bool pending_cancel(struct dashboard *d);
 /* Appends a sentence that tells what waits.  Requires that a fault does. */

@@ -50,15 +50,15 @@ struct playhead {
     const struct trace_header *header; /* borrowed */
     struct history history;
     struct marks marks;
-    bool recorded;         /* there is no present to return to */
-    bool past;             /* away from the present */
-    bool playing;          /* it moves with real time */
-    int64_t t_us;          /* where it is, … */
-    size_t folded;         /* … after this many events */
-    size_t mark, mark_end; /* the last jump went to event `mark`, and set folded to mark_end */
-    size_t bad;            /* the first MARK_VIOLATION; SIZE_MAX: none */
-    int64_t last_us;       /* of the newest event */
-    struct moment moment;  /* the cluster as playhead_view() has computed it last */
+    bool is_recording;      /* there is no present to return to */
+    bool is_past;           /* away from the present */
+    bool is_playing;        /* it moves with real time */
+    int64_t t_us;           /* where it is, … */
+    size_t event_count;     /* … after this many events */
+    size_t mark, mark_end;  /* the last jump went to event `mark`, and set folded to mark_end */
+    size_t first_violation; /* the first MARK_VIOLATION; SIZE_MAX: none */
+    int64_t last_us;        /* of the newest event */
+    struct history_cursor cursor; /* the cluster as playhead_view() has computed it last */
 };
 
 enum jump {
@@ -66,9 +66,9 @@ enum jump {
     JUMP_MARK,  /* what the timeline marks */
 };
 
-/* Starts an empty history; `recorded` says that it is that of a trace.  The header is borrowed.
+/* Starts an empty history; `is_recording` says that it is that of a trace.  The header is borrowed.
  * Returns false if there is no memory. */
-bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded);
+bool playhead_open(struct playhead *self, const struct trace_header *header, bool is_recording);
 /* Frees the history. */
 void playhead_close(struct playhead *self);
 /* Appends an event.  If the history drops the moment that is shown, the playhead moves to the
@@ -78,12 +78,12 @@ void playhead_add(struct playhead *self, const struct event *event);
  * yet. */
 void playhead_marks_until(const struct playhead *self, int64_t now_us, struct marks *out);
 /* Adds the session's events from now on. */
-void playhead_follow(struct playhead *self, struct session *session);
+void playhead_subscribe(struct playhead *self, struct session *session);
 
 /* Goes to the past at this time, or as near as the history reaches. */
-void playhead_to(struct playhead *self, int64_t t_us);
+void playhead_seek(struct playhead *self, int64_t t_us);
 /* Goes to the mark that the timeline shows for [from_us, to_us), or to from_us. */
-void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us);
+void playhead_seek_mark(struct playhead *self, int64_t from_us, int64_t to_us);
 /* Goes just behind the next or previous such event.  present_us is the start, unless it is in the
  * past.  False: there is none. */
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us);
@@ -92,9 +92,9 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
  * violation, or the history has nothing before that place. */
 bool playhead_before_violation(struct playhead *self);
 /* Returns to the present.  False: a recording has none. */
-bool playhead_now(struct playhead *self);
+bool playhead_go_to_present(struct playhead *self);
 /* Returns the cluster as it was at the playhead, which must be in the past.  The view lives in
  * self->moment. */
 const struct view *playhead_view(struct playhead *self);
-/* `words` (that there is nothing earlier), unless something earlier was dropped. */
-const char *playhead_none_before(const struct playhead *self, const char *words);
+/* `message` (that there is nothing earlier), unless something earlier was dropped. */
+const char *playhead_no_earlier_message(const struct playhead *self, const char *message);

@@ -25,4 +25,4 @@ const char *progress_lesson_to_begin(void);
 /* Notes the scenario as done.  A failure to write the file is not reported. */
 void progress_add(const struct builtin *scenario);
 /* Forgets all progress, and removes the scenarios' names from the file; other lines stay. */
-void progress_forget(struct dashboard *d);
+void progress_reset(struct dashboard *d);

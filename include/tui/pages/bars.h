@@ -35,7 +35,7 @@ struct bars {
     /* Returns the index in `marks` for a node's cell. */
     int (*mark)(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
                 int64_t now_us);
-    const char *why_empty[BARS_MAX]; /* in place of a bar; may be NULL */
+    const char *empty_reason[BARS_MAX]; /* in place of a bar; may be NULL */
 
     /* The counts beside the bars, and their total below one of two clusters; all or none are "". */
     struct bar_count count[BARS_MAX], total;

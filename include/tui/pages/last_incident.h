@@ -10,9 +10,10 @@
 /* The story of a view up to this time, whatever the cursor has picked.  With two worlds, the steps
  * about refused writes to the shared resource are left out: they would be mistaken for the clients'
  * writes shown there. */
-struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us);
+struct incident last_incident_of_view(const struct dashboard *d, const struct view *view,
+                                      int64_t now_us);
 /* The story of the last incident, up to the moment shown.  While the user has picked a step it is
  * the story as it was when picked, which would otherwise shrink on going back in time. */
-struct story incident_story(const struct dashboard *d);
+struct incident last_incident_shown(const struct dashboard *d);
 /* Puts the cursor on this step, or on the nearest one.  Refuses if the story is empty. */
-void incident_pick(struct dashboard *d, int at);
+void last_incident_select_step(struct dashboard *d, int index);

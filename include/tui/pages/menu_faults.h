@@ -16,10 +16,10 @@ struct fault_menu {
 };
 
 /* Opens the menu. */
-void menu_faults(struct dashboard *d);
+void fault_menu_open(struct dashboard *d);
 
 /* Adds a statement, unless it does not suit the subject or is in force already.  It is written as
- * fault_form.offer is, and {target} is the selected node. */
+ * fault_template.offer is, and {target} is the selected node. */
 void fault_menu_offer(const struct fault_menu *menu, const char *pattern, const char *help);
 /* Adds a setting or the beginning of a statement, which the user confirms or completes at the
  * prompt. */

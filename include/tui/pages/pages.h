@@ -46,7 +46,7 @@
 #define PAGES(X)                                                                                   \
     X(main)                                                                                        \
     X(space_time)                                                                                  \
-    X(why)                                                                                         \
+    X(explanation)                                                                                 \
     X(events)                                                                                      \
     X(output)                                                                                      \
     X(menu)                                                                                        \
@@ -60,4 +60,4 @@
 PAGES(X)
 #undef X
 
-extern const struct page_set pages_of_ring;
+extern const struct page_set dashboard_pages;

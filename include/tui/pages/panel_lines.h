@@ -29,7 +29,7 @@ struct panel {
     int64_t now_us;
     uint8_t node;
     enum node_status status;
-    bool runs; /* neither down nor paused */
+    bool is_running; /* neither down nor paused */
     const struct state_node *state;
     const struct view_report *report; /* what a program has said about itself */
     int cols;                         /* of a line */

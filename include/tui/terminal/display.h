@@ -38,13 +38,13 @@ struct display_traits {
     bool is_touch;        /* it is operated with fingers */
     bool reduces_motion;  /* the user prefers that little moves */
     /* If there is no shell to return to: what the user is told to do. */
-    const char *instead_of_quit;
+    const char *quit_hint;
 };
 /* They may change from one frame to the next. */
 struct display_traits display_traits(void);
 
 static inline bool display_can_quit(void) {
-    return display_traits().instead_of_quit == NULL;
+    return display_traits().quit_hint == NULL;
 }
 
 /* Stores the size at which pages are to be drawn: the terminal's, as far as the grid of cells
@@ -66,10 +66,10 @@ struct term_key display_read(void);
 /* Those since the last call.  Handlers only write to a pipe, which wakes display_wait(); those of
  * fatal signals restore the terminal and raise the signal again. */
 struct display_signals {
-    int ending;     /* the first that ends the program, or 0 */
-    bool stop;      /* SIGTSTP */
-    bool continued; /* SIGCONT: another program may have used the terminal */
-    bool resized;   /* SIGWINCH */
+    int terminating; /* the first that ends the program, or 0 */
+    bool stop;       /* SIGTSTP */
+    bool continued;  /* SIGCONT: another program may have used the terminal */
+    bool resized;    /* SIGWINCH */
 };
 /* Returns the signals that have come since the last call, and forgets them. */
 struct display_signals display_take_signals(void);

@@ -7,27 +7,27 @@
 struct dashboard;
 
 enum { KEYS_MAX = 128, KEY_CODES_MAX = 128 };
-#define KEYS_SCROLL_ALSO "PgUp PgDn Home End Space k j WheelUp WheelDown"
+#define KEYS_SCROLL_ALIASES "PgUp PgDn Home End Space k j WheelUp WheelDown"
 
 /* What a key does.  d->key tells which one was pressed. */
-typedef void key_function(struct dashboard *d);
+typedef void key_handler(struct dashboard *d);
 
 enum key_flags {
-    KEY_ACTS = 1 << 0,       /* changes the cluster: act_prepare() comes first */
-    KEY_PINNED = 1 << 1,     /* a narrow footer drops other keys first */
-    KEY_LEAVES = 1 << 2,     /* returns to the shell: exists only if display_can_quit() */
-    KEY_WRITES = 1 << 3,     /* may write a file: a scenario cannot make Enter press it */
-    KEY_ESSENTIAL = 1 << 4,  /* always in the footer of the main page, if the user may act */
-    KEY_NAMES_NODE = 1 << 5, /* the footer adds the selected node to its word */
+    KEY_CHANGES_CLUSTER = 1 << 0, /* changes the cluster: action_prepare() comes first */
+    KEY_PINNED = 1 << 1,          /* a narrow footer drops other keys first */
+    KEY_NEEDS_SHELL = 1 << 2,     /* returns to the shell: exists only if display_can_quit() */
+    KEY_WRITES_FILE = 1 << 3,     /* may write a file: a scenario cannot make Enter press it */
+    KEY_ESSENTIAL = 1 << 4,       /* always in the footer of the main page, if the user may act */
+    KEY_NAMES_NODE = 1 << 5,      /* the footer adds the selected node to its word */
 };
 
 /* When a key works, or is shown in the footer. */
-enum key_when {
+enum key_condition {
     IF_ALWAYS,
     IF_PRESENT,
     IF_PAST,
     IF_PAST_PLAYING,
-    IF_PAST_HELD,
+    IF_PAST_STOPPED,
     IF_BUILTIN,
     IF_PROCESSES, /* the nodes run a command, and ... */
     IF_STDERR,    /* ... only write to stderr, or ... */
@@ -51,18 +51,19 @@ enum key_when {
 /* One row of a table of keys.  A table ends with { 0 }. */
 struct key {
     const char *label; /* names of keys as in scripts: "Z X", "Up Down", "1-9" */
-    key_function *press;
-    const char *word;   /* for the footer; NULL: not there */
-    const char *help;   /* for the help, at most 26 columns unless the rank is 0; NULL: not there */
-    const char *also;   /* more keys that do the same, but are not in the label */
-    int rank;           /* order in the footer and the help: the lowest first */
-    unsigned flags;     /* enum key_flags */
-    enum key_when when; /* the footer shows it */
-    enum key_when works; /* otherwise neither the footer nor the help has it */
-    bool (*useful)(const struct dashboard *d); /* a further condition for the footer; may be NULL */
+    key_handler *press;
+    const char *footer_text; /* for the footer; NULL: not there */
+    const char *help; /* for the help, at most 26 columns unless the rank is 0; NULL: not there */
+    const char *aliases;          /* more keys that do the same, but are not in the label */
+    int rank;                     /* order in the footer and the help: the lowest first */
+    unsigned flags;               /* enum key_flags */
+    enum key_condition when;      /* the footer shows it */
+    enum key_condition available; /* otherwise neither the footer nor the help has it */
+    bool (*is_useful)(
+        const struct dashboard *d); /* a further condition for the footer; may be NULL */
 };
 
-/* The codes of its label and of `also`.  Returns their number. */
+/* The codes of its label and of `aliases`.  Returns their number. */
 int key_codes(const struct key *key, int out[KEY_CODES_MAX]);
 /* Lines that d->key scrolls or moves a cursor; negative: up. */
 int key_lines(const struct dashboard *d);

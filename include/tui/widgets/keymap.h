@@ -12,7 +12,7 @@
 const struct key *keymap_find(const struct dashboard *d, int code);
 
 /* Which keys count: only those of a page's own table, or also those that pages share. */
-enum key_scope { KEYS_OWN, KEYS_OWN_AND_SHARED };
+enum key_scope { KEYS_PAGE_ONLY, KEYS_PAGE_AND_SHARED };
 
 /* What the key does on this page; NULL: nothing. */
 const struct key *keymap_find_on(const struct dashboard *d, const struct page *page,
@@ -26,7 +26,7 @@ int keymap_in_manual(const struct page_set *set, const struct page *page,
                      const struct key *out[KEYS_MAX]);
 /* Returns a code that presses this row on the topmost page, or CODE_NONE if the footer should not
  * offer it now: its condition is false, it would be refused, or other rows hide all its codes. */
-int keymap_if_useful(const struct dashboard *d, const struct key *key);
+int keymap_footer_code(const struct dashboard *d, const struct key *key);
 /* Does the help of this page list the key?  It does if the key works in this run, and the page has
  * no other explanation for it. */
-bool keymap_is_explained(const struct dashboard *d, const struct page *page, const struct key *key);
+bool keymap_is_in_help(const struct dashboard *d, const struct page *page, const struct key *key);

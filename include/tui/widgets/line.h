@@ -7,7 +7,7 @@
 #include "tui/model/limits.h"
 
 struct line {
-    char text[TYPED_BYTES];
+    char text[PROMPT_LINE_BYTES];
     int length, cursor;
 };
 
@@ -16,7 +16,7 @@ void line_set(struct line *self, const char *text);
 /* Replaces the characters from `from` up to the cursor.  Does nothing if they do not fit. */
 void line_replace(struct line *self, int from, const char *text, size_t length);
 
-enum { LINE_NO_ERROR = TYPED_BYTES }; /* a position beyond every line */
+enum { LINE_NO_ERROR = PROMPT_LINE_BYTES }; /* a position beyond every line */
 
 /* Draws it behind a glyph, and as an error from error_at on.  Returns the first byte shown. */
 int line_draw(const struct line *self, char glyph, int error_at, struct rect rect,

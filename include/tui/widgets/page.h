@@ -30,17 +30,18 @@ struct page {
     struct key key;         /* opens it from any full page; its function is key_page */
     const struct key *keys; /* its own keys; they take precedence over shared ones */
     /* For a sheet or dialog: the keys for faults that it does not use itself close it and act. */
-    bool yields_to_faults;
+    bool passes_fault_keys;
     /* Adds the lines of a PAGE_SHEET that scrolls.  It is called twice for every frame. */
     void (*fill)(const struct dashboard *d, struct sheet *sheet);
     page_function *draw; /* for every frame; a sheet without it is drawn in the usual place */
     /* Its key was pressed.  False: do not open it; the answer says why. */
     bool (*open)(struct dashboard *d);
     void (*close)(void); /* a sheet or dialog is taken away */
-    /* A click on something that was drawn after cells_begin().  False: not handled here. */
+    /* A click on something that was drawn after cells_begin_clickable().  False: not handled here.
+     */
     bool (*click)(struct dashboard *d, struct click click);
     /* What a screen reader says after a key.  NULL: all text of the page. */
-    void (*speak)(const struct dashboard *d, struct text *out);
+    void (*describe_for_screen_reader)(const struct dashboard *d, struct text *out);
     void *state; /* private to its file; zeroed when a run begins */
     size_t state_bytes;
 };
@@ -74,6 +75,6 @@ bool page_open_named(struct dashboard *d, const char *name);
 /* Takes away the topmost sheet or dialog, if there is one. */
 void page_close(struct dashboard *d);
 /* Takes away all sheets and dialogs. */
-void page_home(struct dashboard *d);
+void page_close_overlays(struct dashboard *d);
 /* The state of this sheet.  One that is not open gets the state that it will have. */
 struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page);

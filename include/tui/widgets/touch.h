@@ -9,7 +9,7 @@
 bool touch_is_on(void);
 
 /* Appends `text` without the parentheses that name a key, such as "(press K)". */
-void touch_drop_asides(const char *text, struct text *out);
+void touch_drop_parentheticals(const char *text, struct text *out);
 /* Appends `text` without such parentheses, and without the clauses that name a key, such as
  * "; h heals it".  The first clause always stays. */
 void touch_drop_keys(const char *text, struct text *out);

@@ -25,7 +25,7 @@ static int exec_main(const struct options *options) {
     /* What is not a letter gives a number beyond the nodes, so an empty name is refused before
      * name[1] is read. */
     if (node >= NODES_MAX || name[1] != '\0' || options->operand_count < 2)
-        return setup_refuse(
+        return setup_usage_error(
             "exec: expected a node and a command: ringleader exec B -- redis-cli info");
 
     const enum err err = member_exec((long)options_number(options, "run", 0), node,
@@ -38,7 +38,7 @@ static int exec_main(const struct options *options) {
 const struct subcommand cmd_exec = {
     .name = "exec",
     .operands = "NODE CMD...",
-    .needs = "a node and a command",
+    .operands_help = "a node and a command",
     .example = "B -- redis-cli info",
     .summary = "run a command inside a node of a real system",
     .options = { exec_options },

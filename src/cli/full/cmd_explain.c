@@ -35,16 +35,16 @@ static const struct option_row output_options[] = {
     FORCE_OPTION,
     QUIET_OPTION,
     { "verbose", "", "tell everything; -vv prints every event of a trace", .letter = 'v',
-      .needs = NEEDS(FILES), .not_with = "quiet" },
+      .needs = NEEDS(FILES), .conflicts_with = "quiet" },
     { 0 },
 };
 
 static const struct option_row trace_options[] = {
-    JUDGE_OPTION,
+    REQUIRE_OPTION,
     { "at", "DUR", "say why each node leads or does not at this time", TAKES_DURATION,
-      .needs = NEEDS(TRACES), .not_with = "event" },
+      .needs = NEEDS(TRACES), .conflicts_with = "event" },
     { "node", "X", "say it of this node only; without --at, at the end", .needs = NEEDS(TRACES),
-      .not_with = "event" },
+      .conflicts_with = "event" },
     { "event", "N", "say why the event with this number (`seq`) happened", TAKES_NUMBER,
       .is_setting = true, .min = 1, .max = UINT64_MAX, .needs = NEEDS(TRACES) },
     { 0 },
@@ -66,8 +66,8 @@ static const struct option_row log_options[] = {
 /* Answers --line: prints how the rules for logs understand the given line. */
 static int explain_line(const struct options *options) {
     if (options->operand_count > 0 && !text_equal(options->operands[0], "-"))
-        return setup_refuse("give either --line or `%.100s`", options->operands[0]);
-    if (options_check_needs(options, NEEDS(FILES) | NEEDS(TRACES) | NEEDS(VERDICT)) != EXIT_HOLDS)
+        return setup_usage_error("give either --line or `%.100s`", options->operands[0]);
+    if (options_check_needs(options, NEEDS(FILES) | NEEDS(TRACES) | NEEDS(VERDICT)) != EXIT_PASS)
         return EXIT_USAGE;
 
     struct log_reader *reader;
@@ -79,37 +79,38 @@ static int explain_line(const struct options *options) {
     return exit_code_report(err, &info);
 }
 
-static enum err print_account(const struct analysis *analysis, const struct options *options) {
-    const enum account_extent extent =
-        options_has(options, "verbose") ? ACCOUNT_ALL : ACCOUNT_BRIEF;
+static enum err print_analysis(const struct analysis *analysis, const struct options *options) {
+    const enum log_report_detail extent =
+        options_has(options, "verbose") ? LOG_REPORT_ALL : LOG_REPORT_BRIEF;
     if (options_is(options, "format", "json")) {
-        account_json_write(stdout, analysis);
+        log_report_json_write(stdout, analysis);
         return ERR_NONE;
     }
 
-    struct document answer = { 0 };
-    account_add(&answer, analysis, extent, NULL);
+    struct document document = { 0 };
+    log_report_add(&document, analysis, extent, NULL);
 
-    const enum err err = answer.lacks_memory ? ERR_NO_MEMORY : ERR_NONE;
+    const enum err err = document.is_out_of_memory ? ERR_NO_MEMORY : ERR_NONE;
     if (err == ERR_NONE)
-        terminal_write(&answer, stdout);
-    document_free(&answer);
+        terminal_write(&document, stdout);
+    document_free(&document);
     return err;
 }
 
 /* Returns the exit code. */
-static int report_account(const struct analysis *analysis, const struct report_request *request) {
+static int write_analysis_report(const struct analysis *analysis,
+                                 const struct report_request *request) {
     struct text command = text_local(COMMAND_LINE_BYTES);
-    command_line_repeat(&request->line, &(struct line_changes){ 0 }, &command);
+    command_line_format(&request->line, &(struct command_line_edits){ 0 }, &command);
 
     struct document report = { 0 };
     struct timeline timeline = { 0 };
-    sections_add_title(&report, text_temp("What the logs of %s say", account_subject(analysis)),
+    sections_add_title(&report, text_temp("What the logs of %s say", log_report_title(analysis)),
                        "");
-    account_add(&report, analysis, ACCOUNT_ALL, &timeline);
+    log_report_add(&report, analysis, LOG_REPORT_ALL, &timeline);
     document_add(&report, BLOCK_HEADING, "How to repeat it");
     document_add(&report, BLOCK_PARAGRAPH, "This reads the same files again:");
-    repeat_add_command(&report, command.data, NULL);
+    reproduce_add_command(&report, command.data, NULL);
 
     const int code = report_files_write(request, &report);
     document_free(&report);
@@ -117,61 +118,61 @@ static int report_account(const struct analysis *analysis, const struct report_r
     return code;
 }
 
-static int tell_logs(const struct analysis *analysis, const struct options *options) {
+static int describe_logs(const struct analysis *analysis, const struct options *options) {
     const struct reporter_request output = options_reporter(options);
     if (output.format != RESULTS_TEXT && output.format != RESULTS_JSON)
-        return setup_refuse("explain: --format %s needs a verdict, and logs have none",
-                            options_text(options, "format"));
+        return setup_usage_error("explain: --format %s needs a verdict, and logs have none",
+                                 options_text(options, "format"));
 
     int code = report_files_check(&output.report);
-    if (code == EXIT_HOLDS)
-        code = exit_code_report(print_account(analysis, options), NULL);
-    if (code == EXIT_HOLDS && output.report.path_count > 0)
-        code = report_account(analysis, &output.report);
+    if (code == EXIT_PASS)
+        code = exit_code_report(print_analysis(analysis, options), NULL);
+    if (code == EXIT_PASS && output.report.path_count > 0)
+        code = write_analysis_report(analysis, &output.report);
     return code;
 }
 
 /* ---- traces ---- */
 
-static int tell_traces(struct explain_input *input, const struct options *options) {
-    const struct question question = {
+static int describe_traces(struct explain_input *input, const struct options *options) {
+    const struct query query = {
         .event = options_number(options, "event", 0),
         .at_us = options_us(options, "at", TIME_NEVER),
         .node = options_text(options, "node"),
         .wants_rules = options_has(options, "verbose"),
     };
-    const bool asks_moment = options_has(options, "at") || question.node != NULL;
+    const bool has_time_query = options_has(options, "at") || query.node != NULL;
 
     struct traces_request request = {
         .limits = &options->settings,
-        .required = options_word_bits(options, "require", 0),
-        .question = asks_moment || question.event > 0 ? &question : NULL,
-        .narration = NARRATE_SILENT,
+        .required = options_choice_bits(options, "require", 0),
+        .query = has_time_query || query.event > 0 ? &query : NULL,
+        .print_level = PRINT_SILENT,
         .output = options_reporter(options),
     };
     if (options_number(options, "verbose", 0) > 1 && request.output.format == RESULTS_TEXT)
-        request.narration = NARRATE_VERBOSE;
+        request.print_level = PRINT_VERBOSE;
 
     return explain_traces(input, &request);
 }
 
 /* ---- the command ---- */
 
-static int tell_input(struct explain_input *input, const struct options *options) {
+static int describe_input(struct explain_input *input, const struct options *options) {
     /* With logs, all that --quiet hides is the notice that a report was written. */
     const unsigned unmet =
-        UNMET_UNLESS(TRACES, input->is_of_traces) | UNMET_UNLESS(LOGS, input->reader != NULL) |
+        UNMET_UNLESS(TRACES, input->has_traces) | UNMET_UNLESS(LOGS, input->reader != NULL) |
         UNMET_UNLESS(VERDICT, input->reader == NULL || options_has(options, "report"));
-    if (options_check_needs(options, unmet) != EXIT_HOLDS)
+    if (options_check_needs(options, unmet) != EXIT_PASS)
         return EXIT_USAGE;
 
-    if (input->is_of_traces)
-        return tell_traces(input, options);
+    if (input->has_traces)
+        return describe_traces(input, options);
     if (input->reader != NULL)
-        return tell_logs(input->analysis, options);
+        return describe_logs(input->analysis, options);
 
     const struct reporter_request output = options_reporter(options);
-    return reporter_retell(&input->results, &output);
+    return reporter_print_loaded(&input->results, &output);
 }
 
 static int explain_main(const struct options *options) {
@@ -179,8 +180,9 @@ static int explain_main(const struct options *options) {
     if (options_has(options, "line"))
         return explain_line(options);
     if (options->operand_count == 0)
-        return setup_refuse("explain: expected log files, traces, saved results or a folder, or "
-                            "one of them on stdin (ringleader explain --help)");
+        return setup_usage_error(
+            "explain: expected log files, traces, saved results or a folder, or "
+            "one of them on stdin (ringleader explain --help)");
 
     const struct explain_request request = {
         .paths = options->operands,
@@ -191,7 +193,8 @@ static int explain_main(const struct options *options) {
     };
     struct explain_input input;
     const enum err err = explain_input_open(&input, &request, &info);
-    const int code = err == ERR_NONE ? tell_input(&input, options) : exit_code_report(err, &info);
+    const int code =
+        err == ERR_NONE ? describe_input(&input, options) : exit_code_report(err, &info);
     explain_input_close(&input);
     return code;
 }

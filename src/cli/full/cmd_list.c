@@ -34,15 +34,15 @@
 
 /* Returns the mark of a scenario that not every correct election passes, or "".  It parses
  * the row into *scenario. */
-static const char *mark_of(const struct builtin *row, struct scenario *scenario) {
+static const char *footnote_marker(const struct builtin *row, struct scenario *scenario) {
     const struct trace_header programs = { .subject = &subject_program, .elect.nodes = NODES_MAX };
     struct statement_error error;
 
     /* With NODES_MAX nodes, the lines may name any node. */
     if (scenario_parse(row->bytes, row->length, "", scenario, &error, 1) > 0 ||
-        scenario_suits(scenario, &programs, &error, 1) > 0)
+        scenario_validate(scenario, &programs, &error, 1) > 0)
         return " *";
-    if (scenario->demand_count > 0 || scenario->suits[0] != '\0')
+    if (scenario->extra_count > 0 || scenario->intended_for[0] != '\0')
         return " +";
     return "";
 }
@@ -50,14 +50,14 @@ static const char *mark_of(const struct builtin *row, struct scenario *scenario)
 static void list_scenarios(struct manual *out) {
     struct scenario *scenario = calloc(1, sizeof *scenario);
     if (scenario == NULL) {
-        output_lacks_memory();
+        output_record_out_of_memory();
         return;
     }
 
     for (const struct builtin *row = builtins; row->name != NULL; row++) {
         if (row == builtins || !text_equal(row->section, row[-1].section))
-            manual_head(out, row->section);
-        manual_row(out, text_temp("%s%s", row->name, mark_of(row, scenario)), row->title);
+            manual_heading(out, row->section);
+        manual_row(out, text_temp("%s%s", row->name, footnote_marker(row, scenario)), row->title);
     }
 
     free(scenario);
@@ -68,14 +68,14 @@ static void list_scenarios(struct manual *out) {
 
 /* Lists the example programs for nodes.  The last rows of the gallery are for internal use. */
 static void list_nodes(struct manual *out) {
-    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
-        manual_row(out, gallery[i].name, gallery[i].title);
+    for (int i = 0; i < example_program_count - HIDDEN_EXAMPLE_PROGRAMS; i++)
+        manual_row(out, example_programs[i].name, example_programs[i].title);
 }
 
 /* Lists the usual stores of a lock, with the variables in which a service finds each. */
 static void list_stores(struct manual *out) {
-    manual_head(out, "Stores for the lock of your service (--store)");
-    for (const char *const *name = stores_usual; *name != NULL; name++) {
+    manual_heading(out, "Stores for the lock of your service (--store)");
+    for (const char *const *name = stores_common; *name != NULL; name++) {
         struct text version = text_local(300), install = text_local(300),
                     variables = text_local(600);
         stores_describe(*name, &version, &install, &variables);
@@ -86,51 +86,51 @@ static void list_stores(struct manual *out) {
 }
 
 /* What a system says of itself.  Asking takes a while, so a thread does that. */
-struct system_inquiry {
+struct system_query {
     const struct builtin *system;
     char version[300], install[300];
     pthread_t thread;
     bool has_thread;
 };
 
-static void *inquire(void *argument) {
-    struct system_inquiry *self = argument;
-    struct text version = text_in(self->version, sizeof self->version);
-    struct text install = text_in(self->install, sizeof self->install);
+static void *run_query(void *argument) {
+    struct system_query *self = argument;
+    struct text version = text_init(self->version, sizeof self->version);
+    struct text install = text_init(self->install, sizeof self->install);
     systems_describe(self->system->name, &version, &install);
     return NULL;
 }
 
-static void begin_inquiry(struct system_inquiry *self, const struct builtin *system) {
+static void start_query(struct system_query *self, const struct builtin *system) {
     self->system = system;
-    self->has_thread = sys_thread(&self->thread, inquire, self);
+    self->has_thread = sys_thread(&self->thread, run_query, self);
 }
 
-static void list_answer(struct manual *out, struct system_inquiry *inquiry) {
-    if (inquiry->has_thread)
-        ENSURE(pthread_join(inquiry->thread, NULL) == 0);
+static void print_query_result(struct manual *out, struct system_query *query) {
+    if (query->has_thread)
+        ENSURE(pthread_join(query->thread, NULL) == 0);
     else
-        (void)inquire(inquiry);
+        (void)run_query(query);
 
-    manual_row(out, inquiry->system->name, inquiry->system->title);
-    manual_wrap(out, "   version: ", inquiry->version);
+    manual_row(out, query->system->name, query->system->title);
+    manual_wrap(out, "   version: ", query->version);
 
     /* This is a command to be pasted, so it stays on one line. */
-    print(out->out, "   install: %s\n", inquiry->install);
+    print(out->out, "   install: %s\n", query->install);
 }
 
 /* Lists the real systems that can be run, each with its version and how to install it. */
 static void list_systems(struct manual *out) {
-    enum { AT_ONCE = 6 };
-    struct system_inquiry inquiries[AT_ONCE];
-    for (int listed = 0, begun = 0; listed < system_count; listed++) {
-        for (; begun < system_count && begun < listed + AT_ONCE; begun++)
-            begin_inquiry(&inquiries[begun % AT_ONCE], &systems[begun]);
-        list_answer(out, &inquiries[listed % AT_ONCE]);
+    enum { PARALLEL_QUERIES = 6 };
+    struct system_query queries[PARALLEL_QUERIES];
+    for (int listed = 0, started = 0; listed < system_count; listed++) {
+        for (; started < system_count && started < listed + PARALLEL_QUERIES; started++)
+            start_query(&queries[started % PARALLEL_QUERIES], &systems[started]);
+        print_query_result(out, &queries[listed % PARALLEL_QUERIES]);
     }
 
     list_stores(out);
-    manual_head(out, "Scenarios for real systems");
+    manual_heading(out, "Scenarios for real systems");
     for (const struct builtin *row = system_scenarios; row->name != NULL; row++) {
         const char *command = strchr(row->bytes, '\n') + strlen("\n# ");
         manual_wrap(out, "   ", row->title);
@@ -138,8 +138,8 @@ static void list_systems(struct manual *out) {
     }
 }
 
-static void list_how_rules_are_found(struct manual *out) {
-    manual_head(out, "Finding the mistake");
+static void list_break_hints(struct manual *out) {
+    manual_heading(out, "Finding the mistake");
     manual_wrap(out, "",
                 "`ringleader test --break RULE` stops at the first property that is violated, "
                 "which may be another. These rules matter so seldom that it needs more:");
@@ -155,13 +155,13 @@ static void list_how_rules_are_found(struct manual *out) {
  * the source. */
 static void list_rules(struct manual *out) {
     help_rules(out);
-    list_how_rules_are_found(out);
+    list_break_hints(out);
 
-    manual_head(out, "The protocol, rule by rule");
+    manual_heading(out, "The protocol, rule by rule");
     for (enum protocol_rule i = 0; i < PROTOCOL_COUNT; i++) {
         manual_wrap(out, text_temp("%-2d ", (int)i), protocol_table[i].name);
-        manual_wrap(out, "   on:  ", protocol_table[i].when);
-        manual_wrap(out, "   do:  ", protocol_table[i].what);
+        manual_wrap(out, "   on:  ", protocol_table[i].condition);
+        manual_wrap(out, "   do:  ", protocol_table[i].action);
         manual_wrap(out, "   see: ",
                     text_temp("src/core/election/elect.c, %s()", protocol_table[i].function));
     }
@@ -218,7 +218,7 @@ static int list_main(const struct options *options) {
     struct pager pager;
     if (options->operand_count == 0) {
         pager_open(&pager);
-        pager.manual.width = 16;
+        pager.manual.name_width = 16;
         for (; list->name != NULL; list++)
             manual_row(&pager.manual, list->name, list->help);
         return pager_close(&pager);
@@ -228,15 +228,16 @@ static int list_main(const struct options *options) {
     while (list->name != NULL && !text_equal(list->name, name))
         list++;
     if (list->name == NULL)
-        return setup_refuse("list: there is no `%.60s`%s (`ringleader list` says what there is)",
-                            name, subcommand_suggest(&cmd_list, name).data);
+        return setup_usage_error(
+            "list: there is no `%.60s`%s (`ringleader list` says what there is)", name,
+            subcommand_suggest(&cmd_list, name).data);
     if (list->print == NULL) {
         print_lines(stdout, help_text(name));
-        return EXIT_HOLDS;
+        return EXIT_PASS;
     }
 
     pager_open(&pager);
-    pager.manual.width = list->width;
+    pager.manual.name_width = list->width;
     list->print(&pager.manual);
     return pager_close(&pager);
 }
@@ -245,6 +246,6 @@ const struct subcommand cmd_list = {
     .name = "list",
     .operands = "[WHAT]",
     .summary = "list the built-in scenarios, systems, settings, keys and more",
-    .operand_word = list_name,
+    .operand_choice = list_name,
     .main = list_main,
 };

@@ -21,15 +21,15 @@
  * NAME. */
 static void print_template(FILE *out, const char *path) {
     /* The template is the gallery's entry "new", which is always there. */
-    const char *at = gallery_find("new")->bytes;
-    struct text whole = text_local(16000);
+    const char *at = example_program_find("new")->bytes;
+    struct text expanded = text_local(16000);
     for (const char *next; (next = strstr(at, "NAME")) != NULL; at = next + strlen("NAME")) {
-        text_add_n(&whole, at, (size_t)(next - at));
-        text_add_argument(&whole, path);
+        text_add_n(&expanded, at, (size_t)(next - at));
+        text_add_posix_quoted(&expanded, path);
     }
 
-    text_add(&whole, at);
-    print_lines(out, whole.data);
+    text_add(&expanded, at);
+    print_lines(out, expanded.data);
 }
 
 /* Sets *out to the text of the built-in scenario that a file NAME.ring is named after. */
@@ -70,12 +70,13 @@ static int new_main(const struct options *options) {
         store != NULL ? store : system_find(options->settings.programs.command);
     const bool is_scenario = system == NULL && dot != NULL && text_equal(dot, ".ring");
     if (options->program != NULL && system == NULL)
-        return setup_refuse(
+        return setup_usage_error(
             "new: expected the name of a system after -- (ringleader list systems)");
     if (!is_scenario && (dot == NULL || !text_equal(dot, ".py")))
-        return setup_refuse("new: `%.100s`: the name must end in .py, or in .ring for a scenario "
-                            "(other languages: ringleader help nodes)",
-                            path);
+        return setup_usage_error(
+            "new: `%.100s`: the name must end in .py, or in .ring for a scenario "
+            "(other languages: ringleader help nodes)",
+            path);
 
     struct text name = text_local(NAME_BYTES), quoted = text_local(1 << 15);
     struct err_info info;
@@ -89,7 +90,7 @@ static int new_main(const struct options *options) {
     if (err != ERR_NONE)
         return exit_code_report(err, &info);
 
-    FILE *out = output_new(path, false, &info);
+    FILE *out = output_create(path, false, &info);
     if (out == NULL)
         return exit_code_report(errno == EEXIST ? ERR_USAGE : ERR_WRITE, &info);
     if (text != NULL)
@@ -113,13 +114,13 @@ static int new_main(const struct options *options) {
               "watch it: ringleader -n 3 -- python3 %s\n",
               quoted.data, quoted.data);
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 const struct subcommand cmd_new = {
     .name = "new",
     .operands = "FILE",
-    .needs = "the name of a file",
+    .operands_help = "the name of a file",
     .example = "node.py",
     .summary = "write a node program or a scenario to start from",
     .takes_program = true,

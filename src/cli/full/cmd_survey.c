@@ -16,14 +16,14 @@
 
 enum { LINKS_MAX = NODES_MAX * NODES_MAX };
 
-_Static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_WORDS_MAX, "--only names each fault");
+_Static_assert((int)SURVEY_FAULTS_MAX <= (int)OPTION_CHOICES_MAX, "--only names each fault");
 
 static const struct option_row survey_options[] = {
     { "fault-time", "DUR",
       "hold each fault for at least this long; a service's no-fault row waits so long",
       TAKES_DURATION, .min = 1, .is_setting = true },
-    { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_WORDS,
-      .word = survey_fault_name },
+    { "only", "FAULT", "measure only these faults, such as kill,partition,pause", TAKES_CHOICES,
+      .choice_at = survey_fault_name },
     { "links", "N", "give link-cut at most N rows (default: one for each link that differs)",
       TAKES_NUMBER, .min = 1, .max = LINKS_MAX, .is_setting = true, .needs = NEEDS(LINK_CUT) },
     REPEAT_OPTION,
@@ -40,32 +40,33 @@ static const struct option_row survey_options[] = {
     { 0 },
 };
 
-/* Each of these returns EXIT_HOLDS, or the exit code of an error that it has printed. */
+/* Each of these returns EXIT_PASS, or the exit code of an error that it has printed. */
 
 static int make_header(const struct options *options, struct trace_header *out) {
-    if (!systems_meant(&options->settings.programs))
-        return setup_refuse(
+    if (!systems_match(&options->settings.programs))
+        return setup_usage_error(
             "survey: expected a real system (ringleader list systems), a server with --works "
             "PATTERN or --state COMMAND (ringleader help embedded), or a service with --store "
             "(ringleader help locks); for a JSON node there is `ringleader test`");
 
-    struct diagnostics wrong;
-    (void)setup_header(&options->settings, NULL, NULL, out, &wrong);
-    return diagnostics_print(&wrong);
+    struct diagnostics diagnostics;
+    (void)setup_header(&options->settings, NULL, NULL, out, &diagnostics);
+    return diagnostics_print(&diagnostics);
 }
 
 static int choose_faults(const struct options *options, struct survey_request *request) {
     const struct trace_header *header = &request->spec.header;
-    const uint64_t names = options_word_bits(options, "only", UINT64_MAX);
+    const uint64_t names = options_choice_bits(options, "only", UINT64_MAX);
     bool is_chosen[SURVEY_FAULTS_MAX] = { false };
 
     for (int i = 0; survey_fault_name(i) != NULL; i++) {
         const char *name = survey_fault_name(i);
-        const struct fault_form *fault = survey_fault_find(name, header);
+        const struct fault_template *fault = survey_fault_find(name, header);
         if (fault != NULL)
             is_chosen[survey_fault_index(fault)] = (names >> i & 1) != 0;
-        else if ((names >> i & 1) != 0 && request->needs_all)
-            return setup_refuse("--only: `%s` %s", name, survey_fault_why_not(name, header));
+        else if ((names >> i & 1) != 0 && request->requires_all_faults)
+            return setup_usage_error("--only: `%s` %s", name,
+                                     survey_fault_unsupported_reason(name, header));
     }
 
     for (int i = 0; i < SURVEY_FAULTS_MAX; i++) {
@@ -73,7 +74,7 @@ static int choose_faults(const struct options *options, struct survey_request *r
             request->fault[request->fault_count++] = survey_fault_at(i);
     }
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 static int check_needs(const struct options *options, const struct survey_request *request) {
@@ -87,7 +88,7 @@ static int check_needs(const struct options *options, const struct survey_reques
 
 static int check_traces(const struct survey_request *request) {
     if (strchr(request->output.trace, '%') == NULL)
-        return setup_refuse("--trace: FILE must contain %%, which becomes the fault's name");
+        return setup_usage_error("--trace: FILE must contain %%, which becomes the fault's name");
 
     struct err_info info;
     enum err err = ERR_NONE;
@@ -101,26 +102,26 @@ static int check_traces(const struct survey_request *request) {
 }
 
 static int survey_main(const struct options *options) {
-    const struct settings *given = &options->settings;
+    const struct settings *settings = &options->settings;
     struct survey_request request = {
-        .spec = { .overwrite = options_overwrite_policy(options), .wants_account = true },
-        .needs_all = options_has(options, "only"),
+        .spec = { .overwrite = options_overwrite_policy(options), .collects_details = true },
+        .requires_all_faults = options_has(options, "only"),
         .links_max = (int)options_number(options, "links", LINKS_MAX),
         .fault_us = options_us(options, "fault-time", 0),
-        .has_movable_clocks = system_setup(given)->movable_clocks,
+        .has_movable_clocks = system_setup(settings)->movable_clocks,
         .limits = options_limits(options),
         .output = options_reporter(options),
     };
 
     int code = make_header(options, &request.spec.header);
-    if (code == EXIT_HOLDS)
+    if (code == EXIT_PASS)
         code = choose_faults(options, &request);
-    if (code == EXIT_HOLDS)
+    if (code == EXIT_PASS)
         code = check_needs(options, &request);
-    if (code == EXIT_HOLDS && request.output.trace != NULL)
+    if (code == EXIT_PASS && request.output.trace != NULL)
         code = check_traces(&request);
 
-    return code == EXIT_HOLDS ? survey_play(&request) : code;
+    return code == EXIT_PASS ? survey_execute(&request) : code;
 }
 
 const struct subcommand cmd_survey = {
@@ -130,7 +131,7 @@ const struct subcommand cmd_survey = {
     .options = { survey_options },
     .settings = SETTING_BIT(NODES) | SETTING_BIT(MAX_DOWNTIME) | SETTING_BIT(VOTERS) |
                 SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(NAMES) |
-                SETTING_BIT(LEASE) | SETTINGS_OF_SUBJECTS,
+                SETTING_BIT(LEASE) | SETTINGS_CUSTOM_MASK,
     .takes_program = true,
     .has_verdict = true,
     .main = survey_main,

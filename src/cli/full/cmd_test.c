@@ -33,39 +33,39 @@
 #define CLUSTERS_TIME_PERIODS 60 /* of --every, if that is longer */
 
 /* The model checker counts time in ticks of its own, so these mean nothing to it. */
-#define SETTINGS_OF_TIME                                                                           \
+#define TIMING_SETTINGS                                                                            \
     (SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT) | SETTING_BIT(LEASE) | SETTING_BIT(VOTE_TIMEOUT) |  \
      SETTING_BIT(PRE_VOTE_INTERVAL) | SETTING_BIT(HOP_TIMEOUT) | SETTING_BIT(DRIFT) |              \
      SETTING_BIT(OVERLAP) | SETTING_BIT(RECOVER) | SETTING_BIT(MAX_DOWNTIME))
 
 static const struct option_row test_options[] = {
     { "time", "DUR",
-      "how long to search (default: " TEXT_OF(SIMULATED_TIME_S) "s; for real clusters " TEXT_OF(
+      "how long to search (default: " STRINGIFY(SIMULATED_TIME_S) "s; for real clusters " STRINGIFY(
           CLUSTERS_TIME_MINUTES) "m)",
       TAKES_DURATION, .min = 1 },
-    { "only", "SEARCH", "only these searches: scenarios, random, model", TAKES_WORDS,
-      .words = WORD_LIST("scenarios", "random", "model") },
+    { "only", "SEARCH", "only these searches: scenarios, random, model", TAKES_CHOICES,
+      .choices = WORD_LIST("scenarios", "random", "model") },
     { "nodes", "N|A..B", "2 to 10 nodes, or a range to draw from", TAKES_RANGE, 'n',
-      .preset = "2..10", .min = NODES_MIN, .max = NODES_MAX },
+      .default_value = "2..10", .min = NODES_MIN, .max = NODES_MAX },
     { "seed", "S", "play the random faults of this one seed", TAKES_NUMBER, .max = UINT64_MAX - 1,
       .needs = NEEDS(TIMED_RUNS) },
     { "seeds", "A..B", "play those of all these seeds, however long it takes", TAKES_RANGE,
-      .max = UINT64_MAX - 1, .needs = NEEDS(RANDOM), .not_with = "seed" },
+      .max = UINT64_MAX - 1, .needs = NEEDS(RANDOM), .conflicts_with = "seed" },
     { "tell", "MESSAGE", "JSON that programs may get at any time (repeatable)", TAKES_TEXTS,
       .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(SEARCH) },
     { "lasting", "no|yes|only",
       "give programs cuts and crashes that are never repaired (default: with --recover)",
-      TAKES_WORD, .words = WORD_LIST("no", "yes", "only"), .is_setting = true,
+      TAKES_CHOICE, .choices = WORD_LIST("no", "yes", "only"), .is_setting = true,
       .needs = NEEDS(SIMULATED) | NEEDS(PROGRAM) | NEEDS(RANDOM) },
     { "fault-time", "DUR",
       "how long the faults of a simulated run go on (default: a few failovers)", TAKES_DURATION,
       .min = 1, .is_setting = true,
       .needs = NEEDS(SIMULATED) | NEEDS(SEARCH) | NEEDS(RANDOM_OR_PROGRAM) },
-    { "shrink", "yes|no", "with no, a failure is told as it was found", TAKES_WORD,
-      .words = WORD_LIST("yes", "no"), .is_setting = true, .needs = NEEDS(SEARCH) },
+    { "shrink", "yes|no", "with no, a failure is told as it was found", TAKES_CHOICE,
+      .choices = WORD_LIST("yes", "no"), .is_setting = true, .needs = NEEDS(SEARCH) },
     CLUSTER_JOBS_OPTION,
     SHARD_OPTION,
-    JUDGE_OPTION,
+    REQUIRE_OPTION,
     RESULTS_FORMAT_OPTION,
     REPORT_OPTION,
     { "trace", "FILE", .help = "also write the trace of the failure here (- = stdout)" },
@@ -77,8 +77,8 @@ static const struct option_row test_options[] = {
     { 0 },
 };
 
-static bool is_real(const struct options *options) {
-    return subject_meant(&options->settings)->runs_in_real_time;
+static bool is_real_time(const struct options *options) {
+    return subject_select(&options->settings)->runs_in_real_time;
 }
 
 /* ---- the request ---- */
@@ -102,15 +102,15 @@ static struct number_range read_seeds(const struct options *options) {
                                   options_number(options, "seed", UINT64_MAX - 1) };
 }
 
-static unsigned read_lasting(const struct options *options) {
+static unsigned read_permanent_faults(const struct options *options) {
     const struct settings *settings = &options->settings;
     if (options_has(options, "lasting"))
-        return (unsigned)options_value(options, "lasting").word_index;
+        return (unsigned)options_value(options, "lasting").choice_index;
 
-    const bool tries = settings_have_command(settings) &&
-                       settings_have(settings, SETTING_RECOVER) &&
-                       !options_has(options, "fault-time");
-    return tries ? LASTING_YES : LASTING_NO;
+    const bool is_enabled = settings_have_command(settings) &&
+                            settings_have(settings, SETTING_RECOVER) &&
+                            !options_has(options, "fault-time");
+    return is_enabled ? PERMANENT_YES : PERMANENT_NO;
 }
 
 /* What ends by itself has no limit. */
@@ -119,7 +119,7 @@ static int64_t default_time_us(const struct options *options, const struct test_
     if (has_random ? request->has_seeds : __builtin_popcount(request->searches) == 1)
         return TIME_NEVER;
 
-    if (!is_real(options))
+    if (!is_real_time(options))
         return SIMULATED_TIME_S * US_PER_S;
 
     return time_max(CLUSTERS_TIME_MINUTES * 60 * US_PER_S,
@@ -131,101 +131,102 @@ static struct test_request read_request(const struct options *options) {
         .settings = &options->settings,
         .spec = options_run_spec(options),
         .limits = options_limits(options),
-        .searches = (unsigned)options_word_bits(
-            options, "only", is_real(options) ? 1 << SEARCH_RANDOM : (1 << TEST_SEARCHES) - 1),
+        .searches = (unsigned)options_choice_bits(
+            options, "only", is_real_time(options) ? 1 << SEARCH_RANDOM : (1 << TEST_SEARCHES) - 1),
         .nodes = read_nodes(options),
         .seeds = read_seeds(options),
         .has_nodes = options_has(options, "nodes"),
         .has_seeds = options_has(options, "seed") || options_has(options, "seeds"),
-        .tells = options->repeated,
-        .tell_count = options->repeated_count,
-        .shrinks = !options_is(options, "shrink", "no"),
+        .messages = options->repeated,
+        .message_count = options->repeated_count,
+        .should_shrink = !options_is(options, "shrink", "no"),
         .faults_us = options_us(options, "fault-time", 0),
-        .lasting = read_lasting(options),
+        .permanent_faults = read_permanent_faults(options),
     };
 
     request.time_us = options_us(options, "time", default_time_us(options, &request));
     return request;
 }
 
-/* ---- each of these returns EXIT_HOLDS, or the exit code of an error that it has printed ---- */
+/* ---- each of these returns EXIT_PASS, or the exit code of an error that it has printed ---- */
 
 /* A trace that cannot be written is refused now, and not after a long search. */
 static int check_trace(const struct options *options) {
     const char *path = options_text(options, "trace");
     if (path == NULL || text_equal(path, "-") || strchr(path, '%') != NULL)
-        return EXIT_HOLDS;
+        return EXIT_PASS;
 
     struct err_info info = { "" };
     enum err err = output_check(options_overwrite_policy(options), path, OUTPUT_TRACE, &info);
     if (err == ERR_NONE)
-        err = output_try(path, &info);
+        err = output_check_writable(path, &info);
     return exit_code_report(err, &info);
 }
 
 /* Each must be one line with a JSON object that has a "type". */
-static int check_tells(const struct test_request *request) {
-    for (int i = 0; i < request->tell_count; i++) {
-        const char *text = request->tells[i];
+static int check_messages(const struct test_request *request) {
+    for (int i = 0; i < request->message_count; i++) {
+        const char *text = request->messages[i];
         struct reader reader;
         char body[NOTE_BYTES];
         if (strchr(text, '\n') != NULL)
-            return setup_refuse("--tell: the message has to be on one line");
+            return setup_usage_error("--tell: the message has to be on one line");
 
         reader_init(&reader, text, strlen(text), NODES_MAX);
-        if (!reader_object(&reader, body, sizeof body) && !reader_fail(&reader))
-            return setup_refuse("--tell: %s", reader.error.message);
+        if (!reader_json_message(&reader, body, sizeof body) && !reader_fail(&reader))
+            return setup_usage_error("--tell: %s", reader.error.message);
     }
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 static int prepare_clusters(const struct options *options, struct test_request *request) {
     struct settings settings = options->settings;
     if (settings.programs.stable)
-        return setup_refuse(
+        return setup_usage_error(
             "test: `stable` is for simulations, not for a real system or a service");
     if (request->searches != 1 << SEARCH_RANDOM)
-        return setup_refuse("test: a real system or a service gets only random faults");
+        return setup_usage_error("test: a real system or a service gets only random faults");
     if (request->has_nodes && request->nodes.first != request->nodes.last)
-        return setup_refuse("test: a real system or a service has one number of nodes");
+        return setup_usage_error("test: a real system or a service has one number of nodes");
 
     if (request->has_nodes) {
-        settings.given |= SETTING_BIT(NODES);
+        settings.specified |= SETTING_BIT(NODES);
         settings.nodes = (uint8_t)request->nodes.first;
     }
 
-    struct diagnostics wrong;
-    (void)setup_header(&settings, NULL, NULL, &request->spec.header, &wrong);
-    return diagnostics_print(&wrong);
+    struct diagnostics diagnostics;
+    (void)setup_header(&settings, NULL, NULL, &request->spec.header, &diagnostics);
+    return diagnostics_print(&diagnostics);
 }
 
 static int prepare_simulation(const struct options *options, struct test_request *request) {
     struct settings settings = options->settings;
-    if (request->lasting != LASTING_NO && request->faults_us > 0)
-        return setup_refuse("test: `fault-time` ends all faults, so it cannot go with `lasting`");
+    if (request->permanent_faults != PERMANENT_NO && request->faults_us > 0)
+        return setup_usage_error(
+            "test: `fault-time` ends all faults, so it cannot go with `lasting`");
 
-    const int refusal = check_tells(request);
-    if (refusal != EXIT_HOLDS)
-        return refusal;
+    const int code = check_messages(request);
+    if (code != EXIT_PASS)
+        return code;
 
     /* The inequalities between the timers depend on the number of nodes. */
-    settings.given |= SETTING_BIT(NODES) | SETTING_BIT(ENGINE);
+    settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(ENGINE);
     settings.engine = ENGINE_SIM;
     for (settings.nodes = (uint8_t)request->nodes.last; settings.nodes >= request->nodes.first;
          settings.nodes--) {
-        struct diagnostics wrong;
-        if (!setup_header(&settings, NULL, NULL, &request->spec.header, &wrong))
-            return diagnostics_print(&wrong);
+        struct diagnostics diagnostics;
+        if (!setup_header(&settings, NULL, NULL, &request->spec.header, &diagnostics))
+            return diagnostics_print(&diagnostics);
     }
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 /* ---- the command ---- */
 
 static unsigned unmet_needs(const struct options *options, const struct test_request *request) {
-    const struct subject *subject = subject_meant(&options->settings);
+    const struct subject *subject = subject_select(&options->settings);
     const struct number_range model_nodes = search_model_nodes(request);
 
     return options_unmet_needs(options, subject) | test_unmet_needs(request->searches, subject) |
@@ -238,15 +239,15 @@ static int test_main(const struct options *options) {
     request.model = &model;
 
     const unsigned unmet = unmet_needs(options, &request);
-    int refusal = options_check_needs(options, unmet);
-    if (refusal == EXIT_HOLDS)
-        refusal = (is_real(options) ? prepare_clusters : prepare_simulation)(options, &request);
-    if (refusal == EXIT_HOLDS && (unmet & NEEDS(MODEL)) == 0)
-        refusal = model_options_read(options, &request, &model);
-    if (refusal == EXIT_HOLDS)
-        refusal = check_trace(options);
-    if (refusal != EXIT_HOLDS)
-        return refusal;
+    int code = options_check_needs(options, unmet);
+    if (code == EXIT_PASS)
+        code = (is_real_time(options) ? prepare_clusters : prepare_simulation)(options, &request);
+    if (code == EXIT_PASS && (unmet & NEEDS(MODEL)) == 0)
+        code = model_options_read(options, &request, &model);
+    if (code == EXIT_PASS)
+        code = check_trace(options);
+    if (code != EXIT_PASS)
+        return code;
 
     if (request.time_us != TIME_NEVER) {
         const int64_t now_us = clock_now_us();
@@ -256,12 +257,12 @@ static int test_main(const struct options *options) {
     }
 
     const struct reporter_request output = options_reporter(options);
-    return test_play(&request, &output);
+    return test_execute(&request, &output);
 }
 
-static void own_defaults(struct settings *out) {
+static void override_defaults(struct settings *out) {
     out->programs.recover_us = TEST_RECOVER_US;
-    out->given |= SETTING_BIT(RECOVER);
+    out->specified |= SETTING_BIT(RECOVER);
 }
 
 const struct subcommand cmd_test = {
@@ -271,9 +272,9 @@ const struct subcommand cmd_test = {
     .options = { test_options, model_options },
     .settings = ALL_SETTINGS &
                 ~(SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE) | SETTING_BIT(RING)),
-    .restricted = { SETTINGS_OF_TIME, NEEDS(TIMED_RUNS) },
+    .restricted = { TIMING_SETTINGS, NEEDS(TIMED_RUNS) },
     .takes_program = true,
     .has_verdict = true,
-    .own_defaults = own_defaults,
+    .override_defaults = override_defaults,
     .main = test_main,
 };

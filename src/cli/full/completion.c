@@ -18,10 +18,10 @@
 /* Prints prefix + word as a completion, if it begins with what has been typed.  `help` follows
  * after a tab, unless it is NULL. */
 static void offer(const char *typed, const char *prefix, const char *word, const char *help) {
-    char whole[400];
-    snprintf(whole, sizeof whole, "%s%s", prefix, word);
-    if (text_starts(whole, typed))
-        print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", whole, help);
+    char candidate[400];
+    snprintf(candidate, sizeof candidate, "%s%s", prefix, word);
+    if (text_starts_with(candidate, typed))
+        print(stdout, help != NULL ? "%s\t%s\n" : "%s\n", candidate, help);
 }
 
 /* Offers the names of `count` built-in scenarios, programs or systems. */
@@ -38,20 +38,20 @@ static const struct option_row *option_with_value(const struct subcommand *comma
     return row != NULL && row->argument[0] != '\0' ? row : NULL;
 }
 
-/* Offers the values that an option can have.  value_at is where the value begins in `typed`,
+/* Offers the values that an option can have.  value_offset is where the value begins in `typed`,
  * which may be "--option=value".  Returns what the shell should complete by itself as well. */
 static enum completion offer_values(const struct option_row *row, const char *typed,
-                                    size_t value_at) {
-    const char *words[OPTION_WORDS_MAX];
+                                    size_t value_offset) {
+    const char *words[OPTION_CHOICES_MAX];
     char prefix[300];
-    snprintf(prefix, sizeof prefix, "%.*s", (int)value_at, typed);
-    for (int i = 0, count = option_row_words(row, words); i < count; i++)
+    snprintf(prefix, sizeof prefix, "%.*s", (int)value_offset, typed);
+    for (int i = 0, count = option_row_choices(row, words); i < count; i++)
         offer(typed, prefix, words[i], NULL);
     if (text_equal(row->argument, "SETTINGS")) { /* quorum=majority,lea */
-        struct completion_words found = { .count = 0 };
-        completion_find(SYNTAX_SETTINGS, typed + value_at, strlen(typed + value_at), NODES_MAX,
-                        &found);
-        snprintf(prefix, sizeof prefix, "%.*s", (int)(value_at + found.start), typed);
+        struct completions found = { .count = 0 };
+        completion_find(SYNTAX_SETTINGS, typed + value_offset, strlen(typed + value_offset),
+                        NODES_MAX, &found);
+        snprintf(prefix, sizeof prefix, "%.*s", (int)(value_offset + found.start), typed);
         for (int i = 0; i < found.count; i++)
             offer(typed, prefix, found.word[i], NULL);
     }
@@ -62,9 +62,9 @@ static enum completion offer_values(const struct option_row *row, const char *ty
 
 /* Offers the names of settings, or the values of one, after the last comma of a --set. */
 static enum completion offer_settings(const struct subcommand *command, const char *typed,
-                                      size_t value_at) {
+                                      size_t value_offset) {
     const char *comma = strrchr(typed, ',');
-    const char *item = comma != NULL ? comma + 1 : typed + value_at;
+    const char *item = comma != NULL ? comma + 1 : typed + value_offset;
     const char *before = text_temp("%.*s", (int)(item - typed), typed);
     const struct option_row *rows[OPTIONS_MAX];
 
@@ -74,7 +74,7 @@ static enum completion offer_settings(const struct subcommand *command, const ch
             continue;
 
         const char *start = text_temp("%s=", row->name);
-        if (text_starts(item, start))
+        if (text_starts_with(item, start))
             return offer_values(row, typed, (size_t)(item - typed) + strlen(start));
         offer(typed, before, row->argument[0] != '\0' ? start : row->name, row->help);
     }
@@ -91,7 +91,8 @@ static enum completion offer_operands(const struct subcommand *command, const ch
         offer(typed, "", command_set.list[i]->name, command_set.list[i]->summary);
     if (is_first && typed[0] == '\0')
         return COMPLETE_NOTHING; /* these are enough for one screen */
-    for (int i = 0; command->operand_word != NULL && command->operand_word(i, &word, &help); i++)
+    for (int i = 0; command->operand_choice != NULL && command->operand_choice(i, &word, &help);
+         i++)
         offer(typed, "", word, help);
     if (strstr(syntax, "SCENARIO") != NULL)
         offer_builtins(typed, builtins, builtin_count);
@@ -103,7 +104,7 @@ static enum completion offer_operands(const struct subcommand *command, const ch
     return is_path ? COMPLETE_FILES : COMPLETE_NOTHING;
 }
 
-enum completion completion_answer(const char *line) {
+enum completion completion_print(const char *line) {
     /* The first command is the default.  `typed` is the word at the cursor; `in_program` says
      * that it comes after the first word behind `--`. */
     const struct subcommand *command = command_set.list[0];
@@ -130,23 +131,23 @@ enum completion completion_answer(const char *line) {
         return COMPLETE_FILES;
     /* The first word behind `--` is an example program, a real system, or any command. */
     if (command->takes_program && text_equal(previous, "--")) {
-        offer_builtins(typed, gallery, gallery_count - GALLERY_HIDDEN);
+        offer_builtins(typed, example_programs, example_program_count - HIDDEN_EXAMPLE_PROGRAMS);
         offer_builtins(typed, systems, system_count);
         return typed[0] != '\0' ? COMPLETE_COMMANDS : COMPLETE_FILES;
     }
 
     /* The value of an option is either the next word or follows after "=". */
     const struct option_row *row = option_with_value(command, previous);
-    size_t value_at = 0;
+    size_t value_offset = 0;
     if (row == NULL && strchr(typed, '=') != NULL) {
         row = option_with_value(command, typed);
-        value_at = strcspn(typed, "=") + 1;
+        value_offset = strcspn(typed, "=") + 1;
     }
 
     if (row != NULL && row->type == TAKES_SETTINGS)
-        return offer_settings(command, typed, value_at);
+        return offer_settings(command, typed, value_offset);
     if (row != NULL)
-        return offer_values(row, typed, value_at);
+        return offer_values(row, typed, value_offset);
     /* `count` includes the program's name, so 2 means the first word after it. */
     if (typed[0] != '-')
         return offer_operands(command, typed, count == 2);

@@ -10,81 +10,82 @@
 #include "report/incident_summary.h"
 #include "runtime/io/writer.h"
 
-static void add_step(const struct story_step *step, struct text *out) {
-    struct text line = text_local(STORY_SENTENCE_BYTES);
-    told_step_line(step, &line);
+static void add_step(const struct incident_step *step, struct text *out) {
+    struct text line = text_local(INCIDENT_SENTENCE_BYTES);
+    incident_step_add_line(step, &line);
     text_addf(out, "%s\n", line.data);
 }
 
-static void add_left_out(uint64_t count, const char *remedy, struct text *out) {
+static void add_omitted_note(uint64_t count, const char *advice, struct text *out) {
     text_addf(out, "%12s(%s step%s left out: %s)\n", "", short_count(count).data,
-              count == 1 ? " is" : "s are", remedy);
+              count == 1 ? " is" : "s are", advice);
 }
 
-void explain_story_whole(const struct run_record *record, struct text *out) {
+void explain_incident_full(const struct run_record *record, struct text *out) {
     int count;
-    const struct story_step *steps = run_record_steps(record, &count);
+    const struct incident_step *steps = run_record_steps(record, &count);
 
     for (int i = 0; i < count; i++) {
-        if (i == RECORD_LIST_MAX / 2 && record->steps.left_out > 0)
-            add_left_out(record->steps.left_out, "-vv prints every event", out);
+        if (i == RECORD_LIST_MAX / 2 && record->steps.dropped_count > 0)
+            add_omitted_note(record->steps.dropped_count, "-vv prints every event", out);
         add_step(&steps[i], out);
     }
 }
 
-static bool is_turn(const struct story_step *step) {
-    return story_step_has(step, IS_CONTEXT) || story_step_has(step, IS_ALARMING);
+static bool is_key_step(const struct incident_step *step) {
+    return incident_step_has(step, IS_CONTEXT) || incident_step_has(step, IS_HIGHLIGHTED);
 }
 
 /* Returns how many turns to skip, so that a third of those that are shown follow the focus. */
 static int count_skipped(const struct run_record *record, int64_t focus_us, int shown) {
     int count, before = 0, after = 0;
-    const struct story_step *steps = run_record_steps(record, &count);
+    const struct incident_step *steps = run_record_steps(record, &count);
 
     for (int i = 0; i < count; i++) {
-        before += is_turn(&steps[i]) && steps[i].t_us <= focus_us;
-        after += is_turn(&steps[i]) && steps[i].t_us > focus_us && after < shown / 3;
+        before += is_key_step(&steps[i]) && steps[i].t_us <= focus_us;
+        after += is_key_step(&steps[i]) && steps[i].t_us > focus_us && after < shown / 3;
     }
 
     return before + after > shown ? before + after - shown : 0;
 }
 
-void explain_story_around(const struct run_record *record, int64_t focus_us, int lines_max,
-                          struct text *out) {
+void explain_incident_around(const struct run_record *record, int64_t focus_us, int lines_max,
+                             struct text *out) {
     int count;
-    const struct story_step *steps = run_record_steps(record, &count);
+    const struct incident_step *steps = run_record_steps(record, &count);
     if (count <= lines_max) {
-        explain_story_whole(record, out);
+        explain_incident_full(record, out);
         return;
     }
 
     int before = 0;
     while (before < count && steps[before].t_us <= focus_us)
         before++;
-    const int fault = steps_main_fault(steps, before), last_fault = steps_last_fault(steps, before);
+    const int fault = incident_main_fault(steps, before),
+              last_fault = incident_last_fault(steps, before);
 
     /* The faults are never skipped: later turns are skipped in their place. */
     const int shown_max = lines_max - 1;
     int skipped = count_skipped(record, focus_us, shown_max), shown = 0;
     for (int i = 0; i < count && shown < shown_max; i++) {
-        if (!is_turn(&steps[i]) || (i != fault && i != last_fault && skipped-- > 0))
+        if (!is_key_step(&steps[i]) || (i != fault && i != last_fault && skipped-- > 0))
             continue;
 
         add_step(&steps[i], out);
         shown++;
     }
 
-    add_left_out((uint64_t)(count - shown) + record->steps.left_out, "see -v", out);
+    add_omitted_note((uint64_t)(count - shown) + record->steps.dropped_count, "see -v", out);
 }
 
-void explain_story_write(const void *record, struct writer *out) {
+void explain_incident_write(const void *record, struct writer *out) {
     const struct run_record *run = record;
     int count;
-    const struct story_step *steps = run_record_steps(run, &count);
+    const struct incident_step *steps = run_record_steps(run, &count);
 
     writer_begin(out, "story", '[');
     for (int i = 0; i < count; i++)
-        told_step_write(&steps[i], out);
+        incident_step_write_json(&steps[i], out);
     writer_end(out);
-    writer_put(out, "story_left_out", run->steps.left_out);
+    writer_put(out, "story_left_out", run->steps.dropped_count);
 }

@@ -30,10 +30,11 @@ static const struct results_kind *const kinds[] = { &scenario_results, &survey_r
 
 /* Can the path be read only once?  One that does not exist gets its error when it is opened. */
 static bool is_pipe(const char *path) {
-    struct stat about;
+    struct stat file_info;
     if (text_equal(path, "-"))
         return true;
-    return stat(path, &about) == 0 && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode);
+    return stat(path, &file_info) == 0 && !S_ISREG(file_info.st_mode) &&
+           !S_ISDIR(file_info.st_mode);
 }
 
 static void close_logs(struct explain_input *self) {
@@ -50,10 +51,11 @@ static bool has_extension(const char *path, const char *extension) {
 
 /* ---- traces ---- */
 
-static enum err refuse_mixture(const char *path, const char *what, struct err_info *info) {
+static enum err reject_mixed_input(const char *path, const char *description,
+                                   struct err_info *info) {
     return err_describe(info, ERR_USAGE,
                         "explain takes either traces, or logs, or results; %.200s is %s", path,
-                        what);
+                        description);
 }
 
 static enum err add_trace(struct explain_input *self, const char *path) {
@@ -66,15 +68,15 @@ static enum err add_if_trace(struct explain_input *self, const char *folder, con
     text_add(&path, path.data[path.length - 1] == '/' ? "" : "/");
     text_add(&path, name);
 
-    enum content content;
-    if (!trace_or_logs_sniff(path.data, &content))
+    enum file_type content;
+    if (!file_type_detect(path.data, &content))
         return ERR_NO_MEMORY;
-    return content == CONTENT_TRACE ? add_trace(self, path.data) : ERR_NONE;
+    return content == FILE_TYPE_TRACE ? add_trace(self, path.data) : ERR_NONE;
 }
 
 /* Adds the traces of a folder, unless logs lie beside them.  A kept one has its logs further down.
  */
-static enum err add_kept_traces(struct explain_input *self, const char *folder) {
+static enum err add_saved_traces(struct explain_input *self, const char *folder) {
     struct dirent **files;
     const int count = scandir(folder, &files, NULL, alphasort);
     if (count < 0)
@@ -96,28 +98,28 @@ static enum err add_kept_traces(struct explain_input *self, const char *folder) 
 }
 
 /* Lists the traces that a path may stand for, and tells what it is.  A pipe counts as nothing. */
-static enum err list_path(struct explain_input *self, const char *path, enum content *content) {
-    *content = CONTENT_NOTHING;
-    if (!is_pipe(path) && !trace_or_logs_sniff(path, content))
+static enum err list_path(struct explain_input *self, const char *path, enum file_type *content) {
+    *content = FILE_TYPE_EMPTY;
+    if (!is_pipe(path) && !file_type_detect(path, content))
         return ERR_NO_MEMORY;
-    if (*content != CONTENT_OTHER)
+    if (*content != FILE_TYPE_OTHER)
         return add_trace(self, path);
 
     const size_t bytes = buffer_bytes(&self->traces);
-    const enum err err = add_kept_traces(self, path);
+    const enum err err = add_saved_traces(self, path);
     if (buffer_bytes(&self->traces) > bytes)
-        *content = CONTENT_TRACE;
+        *content = FILE_TYPE_TRACE;
     return err;
 }
 
 bool explain_input_has_trace(const struct explain_input *self) {
-    return self->is_of_traces && self->taken_bytes < buffer_bytes(&self->traces);
+    return self->has_traces && self->next_offset < buffer_bytes(&self->traces);
 }
 
 enum err explain_input_next_trace(struct explain_input *self, struct trace_source *out,
                                   const char **name, struct err_info *info) {
-    const char *path = self->traces.data + self->taken_bytes;
-    self->taken_bytes += strlen(path) + 1;
+    const char *path = self->traces.data + self->next_offset;
+    self->next_offset += strlen(path) + 1;
     *name = text_equal(path, "-") ? "stdin" : path;
 
     const struct lines pipe = self->pipe;
@@ -140,7 +142,7 @@ static enum err read_results(struct explain_input *self, const struct explain_re
         lines_close(&file);
     }
 
-    return err == ERR_NONE ? shards_add_up(&self->shards, &self->results, info) : err;
+    return err == ERR_NONE ? shards_merge(&self->shards, &self->results, info) : err;
 }
 
 /* What to call input `number` (from 1) in messages: its path, "stdin" for -, or "pipe2" for
@@ -148,7 +150,7 @@ static enum err read_results(struct explain_input *self, const struct explain_re
 static const char *pipe_name(const char *path, int number, struct text *out) {
     if (text_equal(path, "-"))
         return "stdin";
-    if (!text_starts(path, "/dev/fd/") && !text_starts(path, "/proc/self/fd/"))
+    if (!text_starts_with(path, "/dev/fd/") && !text_starts_with(path, "/proc/self/fd/"))
         return path;
     text_addf(out, "pipe%d", number);
     return out->data;
@@ -156,31 +158,31 @@ static const char *pipe_name(const char *path, int number, struct text *out) {
 
 /* Reads the pipe at request->paths[at] as a log.  If it is the first path and carries a trace, that
  * takes the place of the reader, and so do results. */
-static enum err read_pipe(struct explain_input *self, const struct explain_request *request, int at,
-                          struct err_info *info) {
-    const char *path = request->paths[at];
+static enum err read_pipe(struct explain_input *self, const struct explain_request *request,
+                          int index, struct err_info *info) {
+    const char *path = request->paths[index];
     struct lines pipe;
-    enum content content;
-    enum err err = trace_or_logs_peek(&pipe, path, &content, info);
-    if (content == CONTENT_TRACE && at == 0) {
+    enum file_type content;
+    enum err err = file_type_peek(&pipe, path, &content, info);
+    if (content == FILE_TYPE_TRACE && index == 0) {
         close_logs(self);
-        self->is_of_traces = true;
+        self->has_traces = true;
         self->pipe = pipe;
         return ERR_NONE;
     }
 
-    if (content == CONTENT_RESULTS) {
+    if (content == FILE_TYPE_RESULTS) {
         close_logs(self);
         err = shards_read(&self->shards, &pipe, info);
         lines_close(&pipe);
-        return err == ERR_NONE ? read_results(self, request, at + 1, info) : err;
+        return err == ERR_NONE ? read_results(self, request, index + 1, info) : err;
     }
 
     struct text name = text_local(16);
-    if (content == CONTENT_TRACE)
-        err = refuse_mixture(pipe.path, "a trace", info);
+    if (content == FILE_TYPE_TRACE)
+        err = reject_mixed_input(pipe.path, "a trace", info);
     if (err == ERR_NONE)
-        err = log_files_read_descriptor(self->reader, pipe_name(path, at + 1, &name), pipe.fd,
+        err = log_files_read_descriptor(self->reader, pipe_name(path, index + 1, &name), pipe.fd,
                                         pipe.unread.data, pipe.unread.end, info);
     lines_close(&pipe);
     return err;
@@ -190,7 +192,7 @@ static enum err read_logs(struct explain_input *self, const struct explain_reque
                           struct err_info *info) {
     enum err err = logs_load(&self->reader, request->rules, info);
     const char *system = request->analysis.system;
-    if (err == ERR_NONE && system != NULL && !log_reader_knows(self->reader, system))
+    if (err == ERR_NONE && system != NULL && !log_reader_has_system(self->reader, system))
         return err_describe(info, ERR_USAGE,
                             "--system: no system is called `%.40s`; without this option it is "
                             "recognised (ringleader help logs)",
@@ -224,7 +226,7 @@ static bool is_scenario(const char *path) {
 enum err explain_input_open(struct explain_input *self, const struct explain_request *request,
                             struct err_info *info) {
     *self = (struct explain_input){ .shards.kinds = kinds };
-    const char *other = NULL; /* a path that is known to be no trace */
+    const char *non_trace = NULL; /* a path that is known to be no trace */
     bool has_results = false;
 
     for (int i = 0; i < request->path_count; i++) {
@@ -233,20 +235,22 @@ enum err explain_input_open(struct explain_input *self, const struct explain_req
             return err_describe(info, ERR_USAGE,
                                 "%.200s is a scenario; it is played by `ringleader run`", path);
 
-        enum content content;
+        enum file_type content;
         if (list_path(self, path, &content) != ERR_NONE)
             return ERR_NO_MEMORY;
 
-        self->is_of_traces |= content == CONTENT_TRACE;
-        has_results |= content == CONTENT_RESULTS;
-        if (content == CONTENT_RESULTS || content == CONTENT_OTHER)
-            other = path;
+        self->has_traces |= content == FILE_TYPE_TRACE;
+        has_results |= content == FILE_TYPE_RESULTS;
+        if (content == FILE_TYPE_RESULTS || content == FILE_TYPE_OTHER)
+            non_trace = path;
     }
 
     enum err err = ERR_NONE;
-    if (!self->is_of_traces)
+    if (!self->has_traces)
         err = has_results ? read_results(self, request, 0, info) : read_logs(self, request, info);
-    return self->is_of_traces && other != NULL ? refuse_mixture(other, "not a trace", info) : err;
+    return self->has_traces && non_trace != NULL
+               ? reject_mixed_input(non_trace, "not a trace", info)
+               : err;
 }
 
 void explain_input_close(struct explain_input *self) {

@@ -24,9 +24,9 @@ struct explain_request {
 
 /* Only one of its three parts is in use. */
 struct explain_input {
-    bool is_of_traces;
+    bool has_traces;
     struct buffer traces; /* their paths, each with its NUL */
-    size_t taken_bytes;   /* of these */
+    size_t next_offset;   /* of these */
     struct lines pipe;    /* the first trace, if that had to be opened to be recognised */
 
     struct shards shards;

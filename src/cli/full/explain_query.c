@@ -19,22 +19,25 @@
 #include "runtime/session/history.h"
 #include "runtime/session/explanation_search.h"
 
-struct inquiry {
+struct query_context {
     const struct history *history;
     uint8_t nodes;
     int64_t end_us;
-    struct moment of_nodes, of_event; /* cursors in the history */
-    bool is_plain;                    /* see why_make_plain() */
+    struct history_cursor node_cursor, event_cursor; /* cursors in the history */
+    bool is_plain;                                   /* see explanation_simplify() */
     struct text *out;
 };
 
-static void add_answer(const struct inquiry *self, struct why *why, int64_t t_us) {
+static void add_explanation(const struct query_context *self, struct explanation *explanation,
+                            int64_t t_us) {
     if (self->is_plain)
-        why_make_plain(why);
+        explanation_simplify(explanation);
 
-    text_addf(self->out, "%s  %s\n", words_moment(t_us).data, why->line[0].text);
-    for (const struct why_line *line = why->line + 1; line < why->line + why->count; line++) {
-        const char *label = line->label[0] != '\0' ? line->label : why_kind_info[line->kind].label;
+    text_addf(self->out, "%s  %s\n", compact_timestamp(t_us).data, explanation->line[0].text);
+    for (const struct explanation_line *line = explanation->line + 1;
+         line < explanation->line + explanation->count; line++) {
+        const char *label =
+            line->label[0] != '\0' ? line->label : explanation_kind_info[line->kind].label;
         if (self->is_plain)
             text_addf(self->out, "  %s\n", line->text);
         else
@@ -42,32 +45,33 @@ static void add_answer(const struct inquiry *self, struct why *why, int64_t t_us
     }
 }
 
-static void add_event(struct inquiry *self, size_t index) {
+static void add_event(struct query_context *self, size_t index) {
     struct event event;
-    struct why why;
+    struct explanation explanation;
     history_get(self->history, index, &event);
-    why_look(self->history, &self->of_event, index, &why);
+    explanation_from_history(self->history, &self->event_cursor, index, &explanation);
 
     text_addf(self->out, "#%" PRIu64 "  ", event.seq);
-    add_answer(self, &why, event.t_us);
+    add_explanation(self, &explanation, event.t_us);
 }
 
-static void add_node(struct inquiry *self, uint8_t node, int64_t at_us) {
-    const size_t end = history_until(self->history, at_us);
-    struct why why;
-    why_node(history_view(self->history, &self->of_nodes, end), node, at_us, &why);
+static void add_node(struct query_context *self, uint8_t node, int64_t at_us) {
+    const size_t end = history_count_until(self->history, at_us);
+    struct explanation explanation;
+    explanation_for_node(history_view(self->history, &self->node_cursor, end), node, at_us,
+                         &explanation);
 
     text_add_char(self->out, '\n');
-    add_answer(self, &why, at_us);
+    add_explanation(self, &explanation, at_us);
 
-    const size_t last = why_find_own(self->history, end, node);
+    const size_t last = explanation_find_last_change(self->history, end, node);
     if (last != end) {
         text_add(self->out, "Its last event: ");
         add_event(self, last);
     }
 }
 
-static enum err answer_event(struct inquiry *self, uint64_t number, struct err_info *info) {
+static enum err answer_event(struct query_context *self, uint64_t number, struct err_info *info) {
     if (number > self->history->count)
         return err_describe(info, ERR_USAGE, "--set event: the trace has only %zu events",
                             self->history->count);
@@ -77,15 +81,15 @@ static enum err answer_event(struct inquiry *self, uint64_t number, struct err_i
     return ERR_NONE;
 }
 
-static enum err answer_moment(struct inquiry *self, const struct question *question,
-                              struct err_info *info) {
-    const int64_t at_us = time_min(question->at_us, self->end_us);
-    if (at_us != question->at_us && question->at_us != TIME_NEVER)
-        text_addf(self->out, "the trace ends earlier, at %s\n", words_moment(at_us).data);
+static enum err answer_time(struct query_context *self, const struct query *query,
+                            struct err_info *info) {
+    const int64_t at_us = time_min(query->at_us, self->end_us);
+    if (at_us != query->at_us && query->at_us != TIME_NEVER)
+        text_addf(self->out, "the trace ends earlier, at %s\n", compact_timestamp(at_us).data);
 
     bool is_answered = false;
     for (uint8_t node = 0; node < self->nodes; node++) {
-        if (question->node == NULL || strcasecmp(question->node, node_name(node)) == 0) {
+        if (query->node == NULL || strcasecmp(query->node, node_name(node)) == 0) {
             add_node(self, node, at_us);
             is_answered = true;
         }
@@ -97,19 +101,19 @@ static enum err answer_moment(struct inquiry *self, const struct question *quest
     return ERR_NONE;
 }
 
-enum err explain_why(const struct history *history, int64_t end_us, const struct question *question,
-                     struct text *out, struct err_info *info) {
+enum err explain_query_answer(const struct history *history, int64_t end_us,
+                              const struct query *query, struct text *out, struct err_info *info) {
     if (history_newest(history)->header.subject->is_polled) {
-        const char *option = question->event > 0             ? "--set event"
-                             : question->at_us != TIME_NEVER ? "--at"
-                                                             : "--node";
+        const char *option = query->event > 0             ? "--set event"
+                             : query->at_us != TIME_NEVER ? "--at"
+                                                          : "--node";
         return err_describe(info, ERR_USAGE,
                             "%s: the trace of a real system does not record why its nodes act; "
                             "give `explain` their logs instead",
                             option);
     }
 
-    struct inquiry *self = history->first == 0 ? calloc(1, sizeof *self) : NULL;
+    struct query_context *self = history->first == 0 ? calloc(1, sizeof *self) : NULL;
     if (self == NULL)
         return ERR_NO_MEMORY;
 
@@ -117,11 +121,11 @@ enum err explain_why(const struct history *history, int64_t end_us, const struct
     self->history = history;
     self->nodes = last->elect.nodes;
     self->end_us = end_us;
-    self->is_plain = last->subject->has_known_rules && !question->wants_rules;
+    self->is_plain = last->subject->has_known_rules && !query->wants_rules;
     self->out = out;
 
-    const enum err err = question->event > 0 ? answer_event(self, question->event, info)
-                                             : answer_moment(self, question, info);
+    const enum err err =
+        query->event > 0 ? answer_event(self, query->event, info) : answer_time(self, query, info);
     free(self);
     return err;
 }

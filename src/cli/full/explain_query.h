@@ -10,10 +10,10 @@
 #include "core/describe/explanation.h"
 #include "runtime/session/history.h"
 
-enum { EXPLAIN_WHY_BYTES = 2 * NODES_MAX * WHY_LINES_MAX * WHY_TEXT_BYTES };
+enum { EXPLAIN_QUERY_BYTES = 2 * NODES_MAX * EXPLANATION_LINES_MAX * EXPLANATION_TEXT_BYTES };
 
 /* It is about one event, or else about the nodes at a moment. */
-struct question {
+struct query {
     uint64_t event;   /* its number, from 1; or 0 */
     int64_t at_us;    /* TIME_NEVER: the end */
     const char *node; /* borrowed: its letter, in either case; NULL: all */
@@ -23,5 +23,5 @@ struct question {
 /* Adds the answer about a run that has ended at end_us.  ERR_USAGE if the run has no such event or
  * node, or is of a real system or a service; ERR_NO_MEMORY, also if the history has dropped events.
  */
-enum err explain_why(const struct history *history, int64_t end_us, const struct question *question,
-                     struct text *out, struct err_info *info);
+enum err explain_query_answer(const struct history *history, int64_t end_us,
+                              const struct query *query, struct text *out, struct err_info *info);

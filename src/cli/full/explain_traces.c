@@ -34,54 +34,56 @@
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/trace_source.h"
 
-enum { EXCUSED_MAX = 3, STORY_LINES_MIN = 10 };
+enum { TOLERATED_MAX = 3, INCIDENT_LINES_MIN = 10 };
 
 /* The reading of one trace. */
-struct reading {
+struct trace_check {
     const struct traces_request *request;
     struct results *results;
     struct campaign_run run;
-    struct narrator narrator;
+    struct event_printer printer;
 
     struct run_record *record; /* owned; NULL unless the story or a report is wanted */
     struct history history;    /* open only for a question */
-    const char *excused;       /* lines: the first violations that do not fail the run */
-    int excused_count;
+    const char *tolerated;     /* lines: the first violations that do not fail the run */
+    int tolerated_count;
 };
 
-static bool wants_story(const struct traces_request *request) {
-    return request->question == NULL && request->output.audience != FOR_QUIET;
+static bool wants_incident(const struct traces_request *request) {
+    return request->query == NULL && request->output.audience != FOR_QUIET;
 }
 
 static bool wants_timeline(const struct traces_request *request) {
-    return request->question == NULL && request->output.report.path_count > 0;
+    return request->query == NULL && request->output.report.path_count > 0;
 }
 
 /* ---- judging ---- */
 
-static void note_excused(struct reading *self, const struct run *run, const struct event *event) {
-    if (self->excused_count == EXCUSED_MAX)
+static void note_tolerated(struct trace_check *self, const struct run *run,
+                           const struct event *event) {
+    if (self->tolerated_count == TOLERATED_MAX)
         return;
 
-    const struct run_failure excused = { .event = *event,
-                                         .trace_line = run_trace_line(run, event) };
+    const struct run_failure tolerated = { .event = *event,
+                                           .trace_line = run_trace_line(run, event) };
     struct text line = text_local(2 * RUN_LINE_BYTES);
-    run_failure_describe(&excused, &self->run.spec, &line);
+    run_failure_describe(&tolerated, &self->run.spec, &line);
     text_add(&line, event->expected ? " (expected)" : " (a failure only with --require)");
 
-    results_add_lines(self->results, &self->excused, line.data);
-    self->excused_count++;
+    results_add_lines(self->results, &self->tolerated, line.data);
+    self->tolerated_count++;
 }
 
-static void take_event(void *context, const struct run *run, const struct event *event) {
-    struct reading *self = context;
+static void on_event(void *context, const struct run *run, const struct event *event) {
+    struct trace_check *self = context;
 
-    narrator_event(&self->narrator, event);
-    run_record_event(self->record, event);
-    if (self->request->question != NULL)
+    event_printer_event(&self->printer, event);
+    run_record_on_event(self->record, event);
+    if (self->request->query != NULL)
         history_add(&self->history, event);
-    if (event->kind == EVENT_VIOLATION && !monitor_fails(&run_session(run)->monitor, event))
-        note_excused(self, run, event);
+    if (event->kind == EVENT_VIOLATION &&
+        !monitor_violation_fails_run(&run_session(run)->monitor, event))
+        note_tolerated(self, run, event);
 }
 
 static void replace_limits(struct trace_header *header, const struct settings *limits) {
@@ -97,35 +99,36 @@ static void replace_limits(struct trace_header *header, const struct settings *l
 }
 
 /* Prepares what is kept of the events.  Returns false without memory. */
-static bool begin_keeping(struct reading *self, const struct trace_header *header) {
-    if (wants_story(self->request) || wants_timeline(self->request)) {
+static bool begin_recording(struct trace_check *self, const struct trace_header *header) {
+    if (wants_incident(self->request) || wants_timeline(self->request)) {
         self->record = run_record_new(header);
         return self->record != NULL;
     }
 
-    if (self->request->question != NULL && !history_open(&self->history, header))
+    if (self->request->query != NULL && !history_open(&self->history, header))
         return false;
 
     self->history.bytes_max = SIZE_MAX;
     return true;
 }
 
-static enum err judge(struct reading *self, struct trace_source *trace) {
+static enum err check_trace(struct trace_check *self, struct trace_source *trace) {
     const struct traces_request *request = self->request;
     struct run_spec *spec = &self->run.spec;
     spec->recording = trace;
     spec->required = request->required;
-    spec->wants_account = true;
+    spec->collects_details = true;
     spec->header = trace->header;
     replace_limits(&spec->header, request->limits);
 
-    if (!begin_keeping(self, &spec->header))
+    if (!begin_recording(self, &spec->header))
         return ERR_NO_MEMORY;
 
-    narrator_begin(&self->narrator, request->output.out, request->narration, &spec->header);
-    run_play(spec, &(struct run_observer){ self, .before = take_event }, &self->run.result);
+    event_printer_begin(&self->printer, request->output.out, request->print_level, &spec->header);
+    run_execute(spec, &(struct run_observer){ self, .before = on_event }, &self->run.result);
     run_record_end(self->record, self->run.result.end_us);
-    return self->record != NULL && self->record->timeline.lacks_memory ? ERR_NO_MEMORY : ERR_NONE;
+    return self->record != NULL && self->record->timeline.is_out_of_memory ? ERR_NO_MEMORY
+                                                                           : ERR_NONE;
 }
 
 /* ---- telling ---- */
@@ -141,7 +144,8 @@ static void describe_setup(const struct campaign_run *run, struct text *out) {
     /* Only a simulated run is repeated by its seed. */
     if (header->engine == ENGINE_SIM)
         text_addf(out, ", seed %" PRIu64, header->seed);
-    text_addf(out, ": %d nodes, %s\n", header->elect.nodes, words_moment(run->result.end_us).data);
+    text_addf(out, ": %d nodes, %s\n", header->elect.nodes,
+              compact_timestamp(run->result.end_us).data);
 }
 
 /* Returns the time of the first failure, or else of an outage that is not over, or else of the
@@ -150,81 +154,83 @@ static int64_t find_focus_us(const struct run_result *result) {
     const struct summary *summary = &result->verdict.summary;
     if (result->failure_count > 0)
         return result->failure[0].event.t_us;
-    return summary->goes_on[SUMMARY_DOWNTIME] ? result->end_us : summary->longest.from_us;
+    return summary->is_ongoing[SUMMARY_DOWNTIME] ? result->end_us : summary->longest_outage.from_us;
 }
 
 /* Returns how many lines a short answer has left for the story. */
-static int count_free_lines(struct reading *self, const struct entry *entry) {
+static int count_free_lines(struct trace_check *self, const struct entry *entry) {
     enum { SETUP_AND_BUSY_LINES = 2 };
-    struct document told = { 0 };
-    entry_blocks_add(&told, entry, FOR_TERMINAL);
+    struct document document = { 0 };
+    entry_blocks_add(&document, entry, FOR_TERMINAL);
 
-    const int lines =
-        ANSWER_LINES_MAX - SETUP_AND_BUSY_LINES - self->excused_count - terminal_count_lines(&told);
-    self->results->lacks_memory |= told.lacks_memory;
-    document_free(&told);
-    return lines > STORY_LINES_MIN ? lines : STORY_LINES_MIN;
+    const int lines = SHORT_REPORT_LINES_MAX - SETUP_AND_BUSY_LINES - self->tolerated_count -
+                      terminal_count_lines(&document);
+    self->results->is_out_of_memory |= document.is_out_of_memory;
+    document_free(&document);
+    return lines > INCIDENT_LINES_MIN ? lines : INCIDENT_LINES_MIN;
 }
 
-static void add_story(struct reading *self, struct entry *entry, struct text *out) {
-    text_add(out, self->excused);
+static void add_incident(struct trace_check *self, struct entry *entry, struct text *out) {
+    text_add(out, self->tolerated);
     describe_setup(&self->run, out);
 
     if (self->request->output.audience == FOR_VERBOSE)
-        explain_story_whole(self->record, out);
+        explain_incident_full(self->record, out);
     else
-        explain_story_around(self->record, find_focus_us(&self->run.result),
-                             count_free_lines(self, entry), out);
+        explain_incident_around(self->record, find_focus_us(&self->run.result),
+                                count_free_lines(self, entry), out);
 
-    results_json_add_facts(self->results, entry, explain_story_write, self->record);
+    results_json_add_members(self->results, entry, explain_incident_write, self->record);
 }
 
 /* Adds the story or the answer below the failures that the entry lists. */
-static enum err tell_more(struct reading *self, struct entry *entry, struct err_info *info) {
-    const size_t bytes = strlen(entry->story) + EXPLAIN_STORY_BYTES + EXPLAIN_WHY_BYTES;
+static enum err add_details(struct trace_check *self, struct entry *entry, struct err_info *info) {
+    const size_t bytes = strlen(entry->incident) + EXPLAIN_INCIDENT_BYTES + EXPLAIN_QUERY_BYTES;
     char *memory = malloc(bytes);
     if (memory == NULL)
         return ERR_NO_MEMORY;
 
-    struct text lines = text_in(memory, bytes);
-    text_add(&lines, entry->story);
+    struct text lines = text_init(memory, bytes);
+    text_add(&lines, entry->incident);
 
     enum err err = ERR_NONE;
-    if (self->request->question != NULL)
-        err = explain_why(&self->history, entry->length_us, self->request->question, &lines, info);
+    if (self->request->query != NULL)
+        err = explain_query_answer(&self->history, entry->duration_us, self->request->query, &lines,
+                                   info);
     else
-        add_story(self, entry, &lines);
+        add_incident(self, entry, &lines);
 
-    entry->story = results_copy(self->results, lines.data);
+    entry->incident = results_copy(self->results, lines.data);
     free(memory);
     return err;
 }
 
 /* A trace from which lines were removed cannot pass, but it still has a story. */
-static bool is_worth_telling(const struct campaign_run *run) {
+static bool is_reportable(const struct campaign_run *run) {
     const struct trace_source *trace = run->spec.recording;
     return run->result.cause != CAUSE_ERROR ||
            (run->result.err == ERR_TRACE && trace != NULL && trace->has_verdict);
 }
 
 /* An error of the trace is a part of its entry.  Those that are returned end the command. */
-static enum err tell(struct reading *self, struct reporter *reporter, struct err_info *info) {
+static enum err report_trace(struct trace_check *self, struct reporter *reporter,
+                             struct err_info *info) {
     const struct traces_request *request = self->request;
     struct run_result *result = &self->run.result;
-    const bool is_read = is_worth_telling(&self->run);
-    const bool tells_more = is_read && (wants_story(request) || request->question != NULL);
+    const bool is_read = is_reportable(&self->run);
+    const bool has_details = is_read && (wants_incident(request) || request->query != NULL);
 
     if (result->cause == CAUSE_ERROR)
         (void)exit_code_report(result->err, &result->info);
-    if (tells_more)
-        result->account.story = (struct told_story){ 0 };
+    if (has_details)
+        result->details.incident = (struct incident_summary){ 0 };
 
     struct entry *entry = run_entry_add(self->results, &self->run, self->run.name);
     if (entry == NULL)
         return ERR_NO_MEMORY;
 
     entry->is_measured = is_read; /* also if the run was interrupted */
-    const enum err err = tells_more ? tell_more(self, entry, info) : ERR_NONE;
+    const enum err err = has_details ? add_details(self, entry, info) : ERR_NONE;
     if (err != ERR_NONE)
         return err;
 
@@ -233,7 +239,7 @@ static enum err tell(struct reading *self, struct reporter *reporter, struct err
         self->record = NULL;
     }
 
-    reporter_take(reporter, entry, NULL);
+    reporter_add(reporter, entry, NULL);
     return ERR_NONE;
 }
 
@@ -241,30 +247,30 @@ static enum err tell(struct reading *self, struct reporter *reporter, struct err
 
 static enum err explain_next(struct explain_input *input, const struct traces_request *request,
                              struct reporter *reporter, struct err_info *info) {
-    struct reading *self = calloc(1, sizeof *self);
+    struct trace_check *self = calloc(1, sizeof *self);
     if (self == NULL)
         return ERR_NO_MEMORY;
 
     struct campaign_run *run = &self->run;
     self->request = request;
     self->results = &reporter->results;
-    self->excused = "";
-    run->place.position = self->results->played++;
+    self->tolerated = "";
+    run->order.position = self->results->executed++;
     run->spec.header.subject = &subject_builtin; /* unless a header can be read */
 
     struct trace_source trace;
-    struct err_info refusal = { "" };
-    enum err err = explain_input_next_trace(input, &trace, &run->spec.source, &refusal);
+    struct err_info open_error = { "" };
+    enum err err = explain_input_next_trace(input, &trace, &run->spec.source, &open_error);
     text_copy(run->name, sizeof run->name, run->spec.source);
     if (err == ERR_NONE && !setup_check_limits(request->limits, &trace.header, info)) {
         err = ERR_USAGE;
     } else {
         if (err == ERR_NONE)
-            err = judge(self, &trace);
+            err = check_trace(self, &trace);
         if (err != ERR_NONE)
-            run_result_of_error(err, &refusal, &run->result);
+            run_result_from_error(err, &open_error, &run->result);
 
-        err = tell(self, reporter, info);
+        err = report_trace(self, reporter, info);
     }
 
     trace_source_close(&trace);
@@ -276,9 +282,9 @@ static enum err explain_next(struct explain_input *input, const struct traces_re
 
 int explain_traces(struct explain_input *input, const struct traces_request *request) {
     struct reporter reporter;
-    const int refusal = reporter_open(&reporter, &scenario_results, &request->output);
-    if (refusal != EXIT_HOLDS)
-        return refusal;
+    const int code = reporter_open(&reporter, &scenario_results, &request->output);
+    if (code != EXIT_PASS)
+        return code;
 
     struct err_info info = { "" };
     enum err err = ERR_NONE;

@@ -16,10 +16,10 @@
 /* The pointers are borrowed. */
 struct traces_request {
     const struct settings *limits;
-    uint64_t required;               /* as in struct run_spec */
-    const struct question *question; /* its answer takes the place of the story; or NULL */
-    enum narration narration;        /* of the events, before the verdict */
-    struct reporter_request output;  /* FOR_QUIET tells no more than the run has told */
+    uint64_t required;              /* as in struct run_spec */
+    const struct query *query;      /* its answer takes the place of the story; or NULL */
+    enum print_level print_level;   /* of the events, before the verdict */
+    struct reporter_request output; /* FOR_QUIET tells no more than the run has told */
 };
 
 /* Reads the traces of the input, and returns the exit code. */

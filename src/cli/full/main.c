@@ -16,7 +16,7 @@
 static const struct subject *const subjects[] = { FULL_SUBJECTS };
 
 int main(int argc, char **argv) {
-    subjects_use(subjects);
+    subjects_register(subjects);
     command_set = full_commands;
     if (argc == 2 && strcmp(argv[1], MEMBER_ARGUMENT) == 0)
         member_main();
@@ -24,7 +24,7 @@ int main(int argc, char **argv) {
         return EXIT_ENVIRONMENT;
 
     if (argc == 3 && strcmp(argv[1], COMPLETION_ARGUMENT) == 0)
-        return (int)completion_answer(argv[2]);
+        return (int)completion_print(argv[2]);
 
     return start_command(argc, argv);
 }

@@ -14,8 +14,8 @@
 #include "core/trace/property.h"
 #include "runtime/session/setup.h"
 
-enum { FIRST_PASS = 50000 };   /* states of programs: about a tenth of a second */
-enum { BASE_BYTES = 6 << 20 }; /* resident beside the search */
+enum { FIRST_PASS_STATES = 50000 }; /* states of programs: about a tenth of a second */
+enum { BASE_BYTES = 6 << 20 };      /* resident beside the search */
 #define STATES_MAX (UINT32_MAX / 2)
 
 #define SETTING_FOR(nodes, name, argument, help, ...)                                              \
@@ -32,28 +32,28 @@ const struct option_row model_options[] = {
 /* clang-format off */
 #define X(symbol, name, count, help) \
     SETTING_FOR((ELECTION_BOUNDS >> BOUND_##symbol & 1) != 0 ? NEEDS(ELECTION) : 0, \
-            name, "K", help, TAKES_NUMBER, .max = BOUND_MAX, .preset = #count, \
-            .program_preset = BOUND_##symbol == BOUND_DUPLICATES ? "1" : NULL),
+            name, "K", help, TAKES_NUMBER, .max = BOUND_MAX, .default_value = #count, \
+            .program_default = BOUND_##symbol == BOUND_DUPLICATES ? "1" : NULL),
     BOUNDS(X)
 #undef X
     SETTING_FOR(NEEDS(PROGRAM),
             "tells", "K", "messages of --tell that are sent",
-            TAKES_NUMBER, .max = BOUND_MAX, .preset = "3", .only_with = WORD_LIST("tell")),
+            TAKES_NUMBER, .max = BOUND_MAX, .default_value = "3", .requires_one_of = WORD_LIST("tell")),
     SETTING("terms", "T", "how far terms may be apart; for programs the highest term (default: "
-            "that after each node has been a candidate " TEXT_OF(ELECTION_TRIES) " times)",
+            "that after each node has been a candidate " STRINGIFY(ELECTION_TRIES) " times)",
             TAKES_NUMBER, .min = 1, .max = EXPLORE_TERMS_MAX),
     SETTING("channel", "K", "messages that may wait for a paused node, or on a program's link",
-            TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX, .preset = "2"),
+            TAKES_NUMBER, .min = 1, .max = CHANNEL_MAX, .default_value = "2"),
     SETTING_FOR(NEEDS(ELECTION),
             "hop-ticks", "K", "the delay of a hop", TAKES_NUMBER, .max = DELAY_TICKS_MAX),
     SETTING_FOR(NEEDS(ELECTION),
             "lease-ticks", "K", "the length of a lease", TAKES_NUMBER, .min = 1, .max = 50),
     SETTING_FOR(NEEDS(ELECTION),
             "clocks", "exact|drift", "with drift, each clock is 20% fast or slow",
-            TAKES_WORD, .words = WORD_LIST("exact", "drift"), .preset = "exact"),
+            TAKES_CHOICE, .choices = WORD_LIST("exact", "drift"), .default_value = "exact"),
     SETTING_FOR(NEEDS(ELECTION),
             "start", "boot|any", "begin when the nodes boot, or in any local states",
-            TAKES_WORD, .words = WORD_LIST("boot", "any"), .preset = "boot"),
+            TAKES_CHOICE, .choices = WORD_LIST("boot", "any"), .default_value = "boot"),
     SETTING_FOR(NEEDS(ELECTION),
             "between-ticks", "", "faults begin and end only between two ticks", TAKES_TEXT),
     SETTING_FOR(NEEDS(PROGRAM),
@@ -61,14 +61,14 @@ const struct option_row model_options[] = {
     SETTING_FOR(NEEDS(ELECTION),
             "liveness", "", "a leader must be elected once the faults stop", TAKES_TEXT),
     SETTING("property", "P", "check only this property (repeatable)", TAKES_PROPERTIES,
-            .words = WORD_LIST("election-safety", "single-leader", "vote-and-term",
+            .choices = WORD_LIST("election-safety", "single-leader", "vote-and-term",
                                "quorum-certificate", "lease-within-votes", "known-leader",
                                "fencing", "recovery")),
     SETTING("reduction", "yes|no", "with no it is slower, and has the same verdict",
-            TAKES_WORD, .words = WORD_LIST("yes", "no")),
+            TAKES_CHOICE, .choices = WORD_LIST("yes", "no")),
     SETTING("states", "MAX", "stop after this many states",
             TAKES_NUMBER, .min = 1, .max = STATES_MAX),
-    SETTING("memory", "SIZE", "stop at this much memory", TAKES_BYTES, .preset = "4G"),
+    SETTING("memory", "SIZE", "stop at this much memory", TAKES_BYTES, .default_value = "4G"),
     { 0 },
     /* clang-format on */
 };
@@ -96,28 +96,29 @@ static struct search_limits read_limits(const struct options *options) {
     return (struct search_limits){
         .jobs = read_jobs(options),
         .states_max = options_number(options, "states", STATES_MAX),
-        .memory_max = bytes < SIZE_MAX / 4 ? (size_t)bytes : SIZE_MAX / 4,
+        .memory_max_bytes = bytes < SIZE_MAX / 4 ? (size_t)bytes : SIZE_MAX / 4,
     };
 }
 
 static int read_for_programs(const struct options *options, const struct test_request *test,
                              struct explore_config *out) {
-    if ((options_word_bits(options, "property", 0) & ~(uint64_t)PROGRAM_CHECK_PROPERTIES) != 0)
-        return setup_refuse("test: --set property: programs have election-safety, single-leader, "
-                            "vote-and-term, known-leader and recovery");
+    if ((options_choice_bits(options, "property", 0) & ~(uint64_t)PROGRAM_CHECK_PROPERTIES) != 0)
+        return setup_usage_error(
+            "test: --set property: programs have election-safety, single-leader, "
+            "vote-and-term, known-leader and recovery");
 
     out->highest_term = (uint8_t)options_number(options, "terms", 0);
-    out->whole_answers = options_has(options, "whole-answers");
-    out->symmetry = !options_is(options, "reduction", "no");
-    out->first_pass = out->symmetry ? FIRST_PASS : 0;
+    out->has_atomic_responses = options_has(options, "whole-answers");
+    out->uses_symmetry = !options_is(options, "reduction", "no");
+    out->first_pass = out->uses_symmetry ? FIRST_PASS_STATES : 0;
 
-    out->messages = test->tells;
-    out->message_count = (uint8_t)test->tell_count;
-    out->tells = small_number(options, "tells");
-    out->bounds_late = options_has(options, "late");
+    out->messages = test->messages;
+    out->message_count = (uint8_t)test->message_count;
+    out->max_injections = small_number(options, "tells");
+    out->has_late_bound = options_has(options, "late");
     out->until_ms =
         (uint16_t)time_min((test->faults_us + US_PER_MS - 1) / US_PER_MS, EXPLORE_UNTIL_MAX_MS);
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 static int read_for_election(const struct options *options, const struct test_request *test,
@@ -127,45 +128,46 @@ static int read_for_election(const struct options *options, const struct test_re
     out->term_spread = (uint8_t)options_number(options, "terms", EXPLORE_TERMS_MAX);
     out->ticks.hop = (uint8_t)options_number(options, "hop-ticks", 0);
     out->ticks.lease = (uint8_t)options_number(options, "lease-ticks", 0);
-    out->drift = options_is(options, "clocks", "drift");
-    out->any = options_is(options, "start", "any");
-    out->between_ticks = options_has(options, "between-ticks");
+    out->has_drift = options_is(options, "clocks", "drift");
+    out->has_arbitrary_start = options_is(options, "start", "any");
+    out->faults_between_ticks = options_has(options, "between-ticks");
 
     /* Without relative terms, the states would never end. */
     out->reductions = options_is(options, "reduction", "no") ? 1 << REDUCE_TERMS : REDUCE_ALL;
-    out->liveness = options_has(options, "liveness") ||
-                    (options_word_bits(options, "property", 0) >> PROPERTY_L1 & 1) != 0;
-    if (out->liveness && out->elect.policy == QUORUM_NONE)
-        return setup_refuse("test: --set liveness: --quorum none does not guarantee a leader");
+    out->checks_liveness =
+        options_has(options, "liveness") ||
+        (options_choice_bits(options, "property", 0) >> PROPERTY_RECOVERY & 1) != 0;
+    if (out->checks_liveness && out->elect.policy == QUORUM_NONE)
+        return setup_usage_error("test: --set liveness: --quorum none does not guarantee a leader");
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 int model_options_read(const struct options *options, const struct test_request *test,
                        struct model_request *out) {
     const struct number_range nodes = search_model_nodes(test);
     if (nodes.last > EXPLORE_NODES_MAX)
-        return setup_refuse("test: the model checker takes at most %d nodes", EXPLORE_NODES_MAX);
+        return setup_usage_error("test: the model checker takes at most %d nodes",
+                                 EXPLORE_NODES_MAX);
 
     *out = (struct model_request){
         .config = { .elect.nodes = (uint8_t)nodes.first,
                     .channel = small_number(options, "channel"),
-                    .properties = (uint32_t)options_word_bits(options, "property", UINT32_MAX) },
+                    .properties = (uint32_t)options_choice_bits(options, "property", UINT32_MAX) },
         .limits = read_limits(options),
-        .bounds_terms = options_has(options, "terms"),
+        .has_term_bound = options_has(options, "terms"),
         .allows_unsafe = test->settings->unsafe,
-        .shrinks = test->shrinks,
+        .should_shrink = test->should_shrink,
     };
     for (int i = 0; i < BOUND_COUNT; i++) {
         out->config.bound[i] = small_number(options, bound_names[i]);
-        out->bounds_faults |= options_has(options, bound_names[i]);
+        out->has_fault_bounds |= options_has(options, bound_names[i]);
     }
 
     if (test->spec.header.subject->runs_command)
         return read_for_programs(options, test, &out->config);
 
     struct err_info info = { "" };
-    const int refusal = read_for_election(options, test, &out->config);
-    return refusal != EXIT_HOLDS ? refusal
-                                 : exit_code_report(model_request_complete(out, &info), &info);
+    const int code = read_for_election(options, test, &out->config);
+    return code != EXIT_PASS ? code : exit_code_report(model_request_complete(out, &info), &info);
 }

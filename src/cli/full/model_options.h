@@ -9,6 +9,6 @@
 extern const struct option_row model_options[];
 
 /* Fills *out for a test with a model check, whose request is otherwise complete.  Returns
- * EXIT_HOLDS, or EXIT_USAGE after saying what is wrong. */
+ * EXIT_PASS, or EXIT_USAGE after saying what is wrong. */
 int model_options_read(const struct options *options, const struct test_request *test,
                        struct model_request *out);

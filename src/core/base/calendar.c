@@ -12,9 +12,11 @@ int64_t calendar_days(struct date date) {
     /* Counted from 0001-01-01.  before[] has the days before each month in a year without a leap
      * day; months and days count from 1. */
     enum { DAYS_BEFORE_1970 = 719162 };
-    static const int before[] = { 0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334 };
+    static const int days_before_month[] = {
+        0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334
+    };
     const int64_t years = date.year - 1;
-    return years * 365 + years / 4 - years / 100 + years / 400 + before[date.month - 1] +
+    return years * 365 + years / 4 - years / 100 + years / 400 + days_before_month[date.month - 1] +
            (date.month > 2 && is_leap(date.year)) + date.day - 1 - DAYS_BEFORE_1970;
 }
 
@@ -24,7 +26,7 @@ int64_t calendar_time_of_day(int64_t us) {
 }
 
 struct date calendar_date(int64_t us) {
-    enum { DAYS_OF_400_YEARS = 146097 };
+    enum { DAYS_PER_400_YEARS = 146097 };
     /* Division rounds towards zero, but a time before 1970 must be rounded down. */
     const int64_t days = us / US_PER_DAY - (us % US_PER_DAY < 0);
     struct date date = { 1, 1, 1 };
@@ -33,7 +35,7 @@ struct date calendar_date(int64_t us) {
 
     /* Guess a year that is surely not too early; then count the year and the month down.  Of the
      * 2, one is because years count from 1, and one allows for uneven leap days. */
-    date.year = (int)((days - calendar_days(date)) * 400 / DAYS_OF_400_YEARS) + 2;
+    date.year = (int)((days - calendar_days(date)) * 400 / DAYS_PER_400_YEARS) + 2;
     while (calendar_days(date) > days)
         date.year--;
     for (date.month = 12; calendar_days(date) > days;)
@@ -53,13 +55,13 @@ void calendar_add_date(struct text *out, int64_t us, enum date_style style) {
         text_addf(out, "%s %d", months[date.month - 1], date.day);
 }
 
-void calendar_add_time(struct text *out, int64_t us, int digits) {
+void calendar_add_time(struct text *out, int64_t us, int decimals) {
     const int64_t of_day_us = calendar_time_of_day(us);
     const int seconds = (int)(of_day_us / US_PER_S);
     text_addf(out, "%02d:%02d:%02d%s", seconds / 3600, seconds / 60 % 60, seconds % 60,
-              digits > 0 ? "." : "");
+              decimals > 0 ? "." : "");
 
-    for (int64_t unit = US_PER_S / 10; digits > 0 && unit > 0; unit /= 10, digits--) {
+    for (int64_t unit = US_PER_S / 10; decimals > 0 && unit > 0; unit /= 10, decimals--) {
         text_add_char(out, (char)('0' + of_day_us / unit % 10));
     }
 }

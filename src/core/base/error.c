@@ -27,10 +27,10 @@ enum exit_code err_exit_code(enum err err) {
  * bad usage, an incomplete result, and last success. */
 static int severity(int code) {
     /* The codes 0 (success) to 4 index this table.  Any other is 128 plus a signal's number. */
-    static const int of[] = {
+    static const int severities[] = {
         [EXIT_INCONCLUSIVE] = 1, [EXIT_USAGE] = 2, [EXIT_ENVIRONMENT] = 3, [EXIT_VIOLATED] = 5
     };
-    return (size_t)code < COUNT_OF(of) ? of[code] : 4; /* a signal */
+    return (size_t)code < COUNT_OF(severities) ? severities[code] : 4; /* a signal */
 }
 
 int exit_code_worse(int a, int b) {

@@ -18,51 +18,51 @@ static bool is_blank(char c) {
 /* ---- checking: on failure `at` is at the offending byte, or at the end ---------------------- */
 
 struct scan {
-    const char *at, *end;
+    const char *pos, *end;
 };
 
 static void skip_blanks(struct scan *scan) {
-    while (scan->at < scan->end && is_blank(*scan->at))
-        scan->at++;
+    while (scan->pos < scan->end && is_blank(*scan->pos))
+        scan->pos++;
 }
 
 /* Moves over the character `c` if it comes next, and returns whether it did. */
-static bool take(struct scan *scan, char c) {
-    if (scan->at == scan->end || *scan->at != c)
+static bool consume(struct scan *scan, char c) {
+    if (scan->pos == scan->end || *scan->pos != c)
         return false;
-    scan->at++;
+    scan->pos++;
     return true;
 }
 
 /* Moves over a literal such as "true"; returns false at the first byte that differs. */
-static bool check_word(struct scan *scan, const char *word) {
-    while (*word != '\0' && take(scan, *word))
+static bool check_literal(struct scan *scan, const char *word) {
+    while (*word != '\0' && consume(scan, *word))
         word++;
     return *word == '\0';
 }
 
 /* Moves over digits, and returns whether there was at least one. */
 static bool check_digits(struct scan *scan) {
-    const char *first = scan->at;
-    while (scan->at < scan->end && isdigit((unsigned char)*scan->at))
-        scan->at++;
-    return scan->at > first;
+    const char *first = scan->pos;
+    while (scan->pos < scan->end && isdigit((unsigned char)*scan->pos))
+        scan->pos++;
+    return scan->pos > first;
 }
 
 /* Checks the escape at whose backslash the scan is: one letter, or `u` and four hexadecimal
  * digits. */
 static bool check_escape(struct scan *scan) {
-    scan->at++;
+    scan->pos++;
     for (const char *letter = "\"\\/bfnrt"; *letter != '\0'; letter++) {
-        if (take(scan, *letter))
+        if (consume(scan, *letter))
             return true;
     }
 
-    if (!take(scan, 'u'))
+    if (!consume(scan, 'u'))
         return false;
 
-    for (int i = 0; i < 4; i++, scan->at++) {
-        if (scan->at == scan->end || !isxdigit((unsigned char)*scan->at))
+    for (int i = 0; i < 4; i++, scan->pos++) {
+        if (scan->pos == scan->end || !isxdigit((unsigned char)*scan->pos))
             return false;
     }
 
@@ -71,32 +71,33 @@ static bool check_escape(struct scan *scan) {
 
 /* Checks a string with its quotes: valid escapes, valid UTF-8, and no control characters. */
 static bool check_string(struct scan *scan) {
-    if (!take(scan, '"'))
+    if (!consume(scan, '"'))
         return false;
 
-    while (scan->at < scan->end && *scan->at != '"') {
-        if (*scan->at == '\\') {
+    while (scan->pos < scan->end && *scan->pos != '"') {
+        if (*scan->pos == '\\') {
             if (!check_escape(scan))
                 return false;
             continue;
         }
 
-        const bool ascii = (unsigned char)*scan->at < 0x80; /* nearly all: saves a call */
-        const size_t bytes = ascii ? 1 : text_character(scan->at, (size_t)(scan->end - scan->at));
-        if (bytes == 0 || (unsigned char)*scan->at < 0x20) {
+        const bool ascii = (unsigned char)*scan->pos < 0x80; /* nearly all: saves a call */
+        const size_t bytes =
+            ascii ? 1 : text_char_length(scan->pos, (size_t)(scan->end - scan->pos));
+        if (bytes == 0 || (unsigned char)*scan->pos < 0x20) {
             /* If the text ends within a character, blame its end: it was cut short. */
-            const char *rest = scan->at;
+            const char *rest = scan->pos;
             while (rest < scan->end && (unsigned char)*rest >= 0x80)
                 rest++;
             if (rest == scan->end)
-                scan->at = rest;
+                scan->pos = rest;
             return false;
         }
 
-        scan->at += bytes;
+        scan->pos += bytes;
     }
 
-    return take(scan, '"');
+    return consume(scan, '"');
 }
 
 static bool check_value(struct scan *scan, int depth);
@@ -104,9 +105,9 @@ static bool check_value(struct scan *scan, int depth);
 /* Checks the object or list at whose opening bracket the scan is; `closing` says which it is.
  * `depth` is how many levels of nesting are still allowed, this one included. */
 static bool check_members(struct scan *scan, char closing, int depth) {
-    scan->at++;
+    scan->pos++;
     skip_blanks(scan);
-    if (take(scan, closing))
+    if (consume(scan, closing))
         return true;
 
     do {
@@ -115,7 +116,7 @@ static bool check_members(struct scan *scan, char closing, int depth) {
             if (!check_string(scan))
                 return false;
             skip_blanks(scan);
-            if (!take(scan, ':'))
+            if (!consume(scan, ':'))
                 return false;
         }
 
@@ -123,18 +124,18 @@ static bool check_members(struct scan *scan, char closing, int depth) {
             return false;
 
         skip_blanks(scan);
-    } while (take(scan, ','));
-    return take(scan, closing);
+    } while (consume(scan, ','));
+    return consume(scan, closing);
 }
 
 /* Checks any value.  `depth` is how many levels of nesting are still allowed, which bounds the
  * stack. */
 static bool check_value(struct scan *scan, int depth) {
     skip_blanks(scan);
-    if (scan->at == scan->end)
+    if (scan->pos == scan->end)
         return false;
 
-    switch (*scan->at) {
+    switch (*scan->pos) {
     case '{':
         return depth > 0 && check_members(scan, '}', depth);
     case '[':
@@ -142,44 +143,44 @@ static bool check_value(struct scan *scan, int depth) {
     case '"':
         return check_string(scan);
     case 't':
-        return check_word(scan, "true");
+        return check_literal(scan, "true");
     case 'f':
-        return check_word(scan, "false");
+        return check_literal(scan, "false");
     case 'n':
-        return check_word(scan, "null");
+        return check_literal(scan, "null");
     default:
         break;
     }
 
     /* A number: a sign, an integer part without leading zeroes, a fraction, an exponent. */
-    (void)take(scan, '-');
-    if (!take(scan, '0') && !check_digits(scan))
+    (void)consume(scan, '-');
+    if (!consume(scan, '0') && !check_digits(scan))
         return false;
-    if (take(scan, '.') && !check_digits(scan))
+    if (consume(scan, '.') && !check_digits(scan))
         return false;
-    if (!take(scan, 'e') && !take(scan, 'E'))
+    if (!consume(scan, 'e') && !consume(scan, 'E'))
         return true;
-    if (!take(scan, '+'))
-        (void)take(scan, '-');
+    if (!consume(scan, '+'))
+        (void)consume(scan, '-');
 
     return check_digits(scan);
 }
 
-bool json_check(const char *text, size_t length, size_t *wrong) {
+bool json_validate(const char *text, size_t length, size_t *error_offset) {
     struct scan scan = { text, text + length };
     skip_blanks(&scan);
-    const bool is_object = scan.at < scan.end && *scan.at == '{';
-    const bool good = is_object && check_value(&scan, JSON_DEPTH_MAX);
-    if (good)
+    const bool is_object = scan.pos < scan.end && *scan.pos == '{';
+    const bool is_valid = is_object && check_value(&scan, JSON_DEPTH_MAX);
+    if (is_valid)
         skip_blanks(&scan);
 
-    *wrong = (size_t)(scan.at - text);
-    return good && scan.at == scan.end;
+    *error_offset = (size_t)(scan.pos - text);
+    return is_valid && scan.pos == scan.end;
 }
 
 bool json_is_object(const char *string) {
-    size_t wrong;
-    return json_check(string, strlen(string), &wrong);
+    size_t error_offset;
+    return json_validate(string, strlen(string), &error_offset);
 }
 
 /* ---- reading what was checked ---------------------------------------------------------------- */
@@ -198,7 +199,7 @@ static size_t integer_length(const char *number) {
     return length;
 }
 
-const char *const json_type_words[] = { "null",     "true or false", "an integer", "a fraction",
+const char *const json_type_names[] = { "null",     "true or false", "an integer", "a fraction",
                                         "a string", "a list",        "an object" };
 
 enum json_type json_type_of(const char *value) {
@@ -206,7 +207,7 @@ enum json_type json_type_of(const char *value) {
     case '{':
         return JSON_OBJECT;
     case '[':
-        return JSON_LIST;
+        return JSON_ARRAY;
     case '"':
         return JSON_STRING;
     case 't':
@@ -219,7 +220,7 @@ enum json_type json_type_of(const char *value) {
     }
 
     const char next = value[integer_length(value)];
-    return next == '.' || next == 'e' || next == 'E' ? JSON_FRACTION : JSON_INTEGER;
+    return next == '.' || next == 'e' || next == 'E' ? JSON_FLOAT : JSON_INTEGER;
 }
 
 /* Returns the byte after the closing quote of the string that begins at `at`. */
@@ -233,7 +234,7 @@ static const char *end_of_string(const char *at) {
 
 /* Returns the byte after the value that begins at `at`.  A number or a literal must be inside a
  * list or an object, so that something follows it. */
-static const char *end_of(const char *at) {
+static const char *end_of_value(const char *at) {
     int depth = 0;
     if (*at == '"')
         return end_of_string(at);
@@ -259,9 +260,9 @@ static const char *end_of(const char *at) {
     return at;
 }
 
-bool json_next(const char **at, struct json_member *out) {
+bool json_next(const char **cursor, struct json_member *out) {
     /* *at is first the opening bracket, and between two calls a comma or the closing bracket. */
-    const char *next = after_blanks(*at);
+    const char *next = after_blanks(*cursor);
     if (*next == '}' || *next == ']')
         return false;
 
@@ -279,7 +280,7 @@ bool json_next(const char **at, struct json_member *out) {
             *out = (struct json_member){ next, after_blanks(colon + 1) };
     }
 
-    *at = after_blanks(end_of(out->value));
+    *cursor = after_blanks(end_of_value(out->value));
     return true;
 }
 
@@ -287,7 +288,7 @@ const char *json_find(const char *object, const char *name) {
     struct json_member member;
     /* The members of a list have no name, so nothing is found in one. */
     while (json_next(&object, &member) && member.name != NULL) {
-        if (json_string_is(member.name, name))
+        if (json_string_equals(member.name, name))
             return member.value;
     }
     return NULL;
@@ -310,12 +311,12 @@ static uint32_t hex_number(const char *digits) {
 
 /* Returns the code point of the escape at *at, and moves *at behind it.  A UTF-16 surrogate pair
  * counts as one escape.  A lone surrogate, and NUL, which would end a C string, become U+FFFD. */
-static uint32_t take_escape(const char **at) {
-    static const char escaped[] = "bfnrt", meant[] = "\b\f\n\r\t";
+static uint32_t decode_escape(const char **at) {
+    static const char escaped[] = "bfnrt", unescaped[] = "\b\f\n\r\t";
     const char letter = (*at)[1], *control = strchr(escaped, letter);
     *at += letter == 'u' ? 6 : 2;
     if (letter != 'u')
-        return (uint32_t)(control != NULL ? meant[control - escaped] : letter);
+        return (uint32_t)(control != NULL ? unescaped[control - escaped] : letter);
 
     const uint32_t code = hex_number(*at - 4);
     const uint32_t low = (*at)[0] == '\\' && (*at)[1] == 'u' ? hex_number(*at + 2) : 0;
@@ -327,7 +328,7 @@ static uint32_t take_escape(const char **at) {
     return (code >= 0xD800 && code < 0xE000) || code == 0 ? 0xFFFD : code;
 }
 
-void json_string(const char *string, struct text *out) {
+void json_decode_string(const char *string, struct text *out) {
     for (const char *at = string + 1; *at != '"';) {
         size_t plain = 0;
         while (at[plain] != '"' && at[plain] != '\\')
@@ -335,43 +336,44 @@ void json_string(const char *string, struct text *out) {
         text_add_n(out, at, plain);
         at += plain;
         if (*at == '\\')
-            text_add_code(out, take_escape(&at));
+            text_add_codepoint(out, decode_escape(&at));
     }
 }
 
-bool json_string_is(const char *string, const char *word) {
+bool json_string_equals(const char *string, const char *expected) {
     /* It is decoded only if the comparison meets an escape. */
-    size_t same = 0;
+    size_t matched = 0;
     /* string[0] is the opening quote.  A quote or backslash in `word` can match only an escape,
      * so the plain comparison stops there. */
-    while (string[same + 1] == word[same] && word[same] != '"' && word[same] != '\\')
-        same++;
-    if (string[same + 1] != '\\')
-        return string[same + 1] == '"' && word[same] == '\0';
+    while (string[matched + 1] == expected[matched] && expected[matched] != '"' &&
+           expected[matched] != '\\')
+        matched++;
+    if (string[matched + 1] != '\\')
+        return string[matched + 1] == '"' && expected[matched] == '\0';
 
     /* A string with escapes that decodes to more than 255 bytes equals no word. */
     struct text decoded = text_local(256); /* seldom needed */
-    json_string(string, &decoded);
-    return !decoded.cut && text_equal(decoded.data, word);
+    json_decode_string(string, &decoded);
+    return !decoded.truncated && text_equal(decoded.data, expected);
 }
 
-bool json_name_is(const char *string, const char *word) {
-    for (const char *at = string + 1;; at++, word++) {
+bool json_name_matches(const char *string, const char *expected) {
+    for (const char *at = string + 1;; at++, expected++) {
         while (*at == '_')
             at++;
-        while (*word == '_')
-            word++;
-        if (*at == '"' || *word == '\0')
-            return *at == '"' && *word == '\0';
-        if (tolower((unsigned char)*at) != tolower((unsigned char)*word))
+        while (*expected == '_')
+            expected++;
+        if (*at == '"' || *expected == '\0')
+            return *at == '"' && *expected == '\0';
+        if (tolower((unsigned char)*at) != tolower((unsigned char)*expected))
             return false;
     }
 }
 
 size_t json_length(const char *value) {
-    return (size_t)(end_of(value) - value);
+    return (size_t)(end_of_value(value) - value);
 }
 
-void json_quote(const char *value, struct text *out) {
+void json_copy_raw(const char *value, struct text *out) {
     text_add_n(out, value, json_length(value));
 }

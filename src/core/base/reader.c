@@ -11,32 +11,32 @@
 #include "core/base/text.h"
 #include "core/base/time.h"
 
-enum { QUOTE_CHARACTERS_MAX = 40, WORD_MAX = 32, TIMERS_COUNTED_MAX = 1000 };
+enum { QUOTE_CHARACTERS_MAX = 40, WORD_MAX = 32, TIMER_MULTIPLE_MAX = 1000 };
 
 static bool is_blank(char c) {
     return c == ' ' || c == '\t';
 }
 
 /* Returns the letter of the last node. */
-static char last_name(const struct reader *self) {
-    return node_letter((uint8_t)(self->nodes - 1));
+static char last_node_letter(const struct reader *self) {
+    return node_letter((uint8_t)(self->node_count - 1));
 }
 
-bool reader_more(const struct reader *self) {
-    return self->at < self->length;
+bool reader_has_word(const struct reader *self) {
+    return self->word_start < self->length;
 }
 
 uint32_t reader_column(const struct reader *self) {
     uint32_t column = 1;
-    for (size_t i = 0; i < self->at; i++)
+    for (size_t i = 0; i < self->word_start; i++)
         column += !text_is_continuation(self->text[i]);
     return column;
 }
 
 /* Has something of this kind been noted as acceptable at the current word? */
-static bool wants(const struct reader *self, enum want kind) {
-    for (int i = 0; i < self->wanted_count; i++) {
-        if (self->wanted[i].kind == kind)
+static bool is_expected(const struct reader *self, enum expected_kind kind) {
+    for (int i = 0; i < self->expected_count; i++) {
+        if (self->expected[i].kind == kind)
             return true;
     }
     return false;
@@ -44,12 +44,12 @@ static bool wants(const struct reader *self, enum want kind) {
 
 /* Notes what would have been accepted at the current word, and returns false.  Each literal word
  * is noted, but of the other kinds only the first. */
-static bool note_wanted(struct reader *self, enum want kind, const char *words) {
-    if (self->failed || (kind != WANT_WORD && wants(self, kind)))
+static bool record_expected(struct reader *self, enum expected_kind kind, const char *text) {
+    if (self->failed || (kind != EXPECTED_WORD && is_expected(self, kind)))
         return false;
     /* The callers' grammar, not the input, decides how many choices there are at one word. */
-    REQUIRE(self->wanted_count < READER_WANTED_MAX);
-    self->wanted[self->wanted_count++] = (struct wanted){ kind, words };
+    REQUIRE(self->expected_count < READER_EXPECTED_MAX);
+    self->expected[self->expected_count++] = (struct expected){ kind, text };
     return false;
 }
 
@@ -59,7 +59,7 @@ bool reader_failf(struct reader *self, const char *format, ...) {
     if (self->failed)
         return false;
 
-    struct text message = text_in(self->error.message, sizeof self->error.message);
+    struct text message = text_init(self->error.message, sizeof self->error.message);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&message, format, arguments);
@@ -75,36 +75,36 @@ bool reader_fail_with(struct reader *self, const char *message) {
 
 /* Adds the text from the current word up to `end` in backquotes; a long one is cut short. */
 static void quote(const struct reader *self, size_t end, struct text *out) {
-    size_t stop = self->at;
+    size_t stop = self->word_start;
     for (int count = 0; stop < end; stop++) {
         if (!text_is_continuation(self->text[stop]) && count++ == QUOTE_CHARACTERS_MAX)
             break;
     }
 
     text_add_char(out, '`');
-    text_add_n(out, self->text + self->at, stop - self->at);
+    text_add_n(out, self->text + self->word_start, stop - self->word_start);
     text_add(out, stop < end ? "...`" : "`");
 }
 
-void reader_describe_wanted(const struct reader *self, struct text *out) {
-    const int count = self->wanted_count;
+void reader_describe_expected(const struct reader *self, struct text *out) {
+    const int count = self->expected_count;
     if (count > 2)
         text_add(out, "one of ");
 
     for (int i = 0; i < count; i++) {
         /* Before each item but the first comes a comma, or " or " before the last. */
         text_add_separator(out, i, count, " or ");
-        const struct wanted *it = &self->wanted[i];
-        text_addf(out, it->kind == WANT_WORD && count <= 2 ? "`%s`" : "%s", it->words);
-        if (it->kind == WANT_NODE)
-            text_addf(out, " (A to %c)", last_name(self));
+        const struct expected *item = &self->expected[i];
+        text_addf(out, item->kind == EXPECTED_WORD && count <= 2 ? "`%s`" : "%s", item->text);
+        if (item->kind == EXPECTED_NODE)
+            text_addf(out, " (A to %c)", last_node_letter(self));
     }
 }
 
 /* Returns the wanted word of which the current one is probably a misspelling, or NULL. */
-static const char *guess_word(const struct reader *self) {
-    const size_t length = self->end - self->at;
-    const char *word = self->text + self->at, *words[READER_WANTED_MAX];
+static const char *suggest_word(const struct reader *self) {
+    const size_t length = self->word_end - self->word_start;
+    const char *word = self->text + self->word_start, *words[READER_EXPECTED_MAX];
 
     /* one or two letters are too few to guess from */
     if (length > WORD_MAX || (length < 3 && isalnum((unsigned char)word[0])))
@@ -114,19 +114,19 @@ static const char *guess_word(const struct reader *self) {
     size_t count = 0;
     memcpy(typed, word, length);
 
-    for (int i = 0; i < self->wanted_count; i++) {
-        if (self->wanted[i].kind == WANT_WORD)
-            words[count++] = self->wanted[i].words;
+    for (int i = 0; i < self->expected_count; i++) {
+        if (self->expected[i].kind == EXPECTED_WORD)
+            words[count++] = self->expected[i].text;
     }
 
-    return text_nearest(typed, words, count);
+    return text_closest_match(typed, words, count);
 }
 
 /* Fails if the current word is a common mistake with node names: a small letter, a letter beyond
  * the last node, or several names without blanks. */
-static void check_names(struct reader *self) {
-    const char *word = self->text + self->at, last = last_name(self);
-    const size_t length = self->end - self->at;
+static void check_node_names(struct reader *self) {
+    const char *word = self->text + self->word_start, last = last_node_letter(self);
+    const size_t length = self->word_end - self->word_start;
     if (length == 1 && word[0] >= 'a' && word[0] <= tolower(last))
         (void)reader_failf(self, "node names are capital letters: `%c`", toupper(word[0]));
     if (length == 1 && word[0] > last && word[0] <= 'Z')
@@ -134,14 +134,14 @@ static void check_names(struct reader *self) {
     if (length < 2 || length > NODES_MAX)
         return;
 
-    struct text apart = text_local(2 * NODES_MAX);
+    struct text separated = text_local(2 * NODES_MAX);
     for (size_t i = 0; i < length; i++) {
         if (word[i] < 'A' || word[i] > last)
             return;
-        text_addf(&apart, "%s%c", i > 0 ? " " : "", word[i]);
+        text_addf(&separated, "%s%c", i > 0 ? " " : "", word[i]);
     }
 
-    (void)reader_failf(self, "separate the names: `%s`", apart.data);
+    (void)reader_failf(self, "separate the names: `%s`", separated.data);
 }
 
 bool reader_fail(struct reader *self) {
@@ -149,39 +149,40 @@ bool reader_fail(struct reader *self) {
         return false;
 
     /* only reader_node() can leave the list empty */
-    if (self->wanted_count == 0)
+    if (self->expected_count == 0)
         return reader_failf(self, "expected a node, but all are named already");
 
-    struct text wanted = text_local(STATEMENT_MESSAGE_BYTES),
+    struct text expected = text_local(STATEMENT_MESSAGE_BYTES),
                 word = text_local(STATEMENT_MESSAGE_BYTES);
-    reader_describe_wanted(self, &wanted);
-    if (!reader_more(self))
-        return reader_failf(self, "the line ends here, but expected %s", wanted.data);
+    reader_describe_expected(self, &expected);
+    if (!reader_has_word(self))
+        return reader_failf(self, "the line ends here, but expected %s", expected.data);
 
-    quote(self, self->end, &word);
-    if (self->wanted_count == 1 && wants(self, WANT_END))
+    quote(self, self->word_end, &word);
+    if (self->expected_count == 1 && is_expected(self, EXPECTED_END))
         return reader_failf(self, "unexpected %s: expected the end of the line", word.data);
 
     /* the first failure counts, so the most specific message comes first */
-    if (wants(self, WANT_NODE))
-        check_names(self);
+    if (is_expected(self, EXPECTED_NODE))
+        check_node_names(self);
     int64_t number;
     /* A bare number where a duration is wanted lacks its unit. */
-    if (wants(self, WANT_DURATION) &&
-        text_parse_int(self->text + self->at, self->end - self->at, &number))
+    if (is_expected(self, EXPECTED_DURATION) &&
+        text_parse_int(self->text + self->word_start, self->word_end - self->word_start, &number))
         return reader_failf(self, "%s %s", word.data,
                             number < 0 ? "is not a duration: it cannot be negative"
                                        : "needs a unit: us, ms, s or m");
 
-    if (wants(self, WANT_NODE) && memchr(self->text + self->at, ',', self->end - self->at) != NULL)
+    if (is_expected(self, EXPECTED_NODE) &&
+        memchr(self->text + self->word_start, ',', self->word_end - self->word_start) != NULL)
         return reader_failf(self, "%s: separate nodes with spaces, not commas", word.data);
 
-    const char *guess = guess_word(self);
+    const char *guess = suggest_word(self);
     if (guess == NULL)
-        return reader_failf(self, "expected %s, not %s", wanted.data, word.data);
+        return reader_failf(self, "expected %s, not %s", expected.data, word.data);
 
     return reader_failf(self, "unknown word %s; did you mean `%s`? expected %s", word.data, guess,
-                        wanted.data);
+                        expected.data);
 }
 
 /* ---- words ----------------------------------------------------------------------------------- */
@@ -189,7 +190,7 @@ bool reader_fail(struct reader *self) {
 /* Moves on to the next word, and returns true.  `|`, `>` and `>=` need no blanks around them. */
 static bool advance(struct reader *self) {
     const char *text = self->text;
-    size_t at = self->end;
+    size_t at = self->word_end;
     while (at < self->length && is_blank(text[at]))
         at++;
     size_t end = at;
@@ -199,9 +200,9 @@ static bool advance(struct reader *self) {
     if (end == at && at < self->length)
         end += text[at] == '>' && at + 1 < self->length && text[at + 1] == '=' ? 2 : 1;
 
-    self->at = at;
-    self->end = end;
-    self->wanted_count = 0;
+    self->word_start = at;
+    self->word_end = end;
+    self->expected_count = 0;
     return true;
 }
 
@@ -217,28 +218,29 @@ static size_t closing_quote(const char *text, size_t length, size_t at) {
 void reader_init(struct reader *self, const char *text, size_t length, uint8_t nodes) {
     REQUIRE(nodes >= 1 && nodes <= NODES_MAX);
 
-    *self = (struct reader){ .text = text, .nodes = nodes };
+    *self = (struct reader){ .text = text, .node_count = nodes };
 
     /* Check the whole line first, comments too, so that any part of it is safe to print. */
     size_t printable = 0;
     while (printable < length && text[printable] >= ' ' && text[printable] <= '~')
         printable++;
 
-    self->at = printable;
-    while (self->at < length && !self->failed) {
-        const size_t bytes = text_character(text + self->at, length - self->at);
-        const uint32_t code = text_code(text + self->at, bytes > 0 ? bytes : 1);
+    self->word_start = printable;
+    while (self->word_start < length && !self->failed) {
+        const size_t bytes = text_char_length(text + self->word_start, length - self->word_start);
+        const uint32_t code = text_decode_char(text + self->word_start, bytes > 0 ? bytes : 1);
         if (bytes == 0)
-            (void)reader_failf(self, "not UTF-8: byte 0x%02x", (unsigned char)text[self->at]);
+            (void)reader_failf(self, "not UTF-8: byte 0x%02x",
+                               (unsigned char)text[self->word_start]);
         /* These are the control characters of ASCII except the tab, and those of Latin-1. */
         else if ((code < 0x20 && code != '\t') || (code >= 0x7F && code < 0xA0))
             (void)reader_failf(self, "a control character: \\u%04x", code);
         else
-            self->at += bytes;
+            self->word_start += bytes;
     }
 
     /* After a failure, only the part before the bad character is left. */
-    length = self->at;
+    length = self->word_start;
 
     /* `#` begins a comment, except within a quotation.  A quote that is never closed begins
      * none. */
@@ -255,28 +257,29 @@ void reader_init(struct reader *self, const char *text, size_t length, uint8_t n
     (void)advance(self);
 }
 
-bool reader_starts(const struct reader *self, const char *characters) {
-    return reader_more(self) && strchr(characters, self->text[self->at]) != NULL;
+bool reader_starts_with_any(const struct reader *self, const char *characters) {
+    return reader_has_word(self) && strchr(characters, self->text[self->word_start]) != NULL;
 }
 
 /* Is the current word exactly word[0, length)?  Never after a failure. */
 static bool word_is(const struct reader *self, const char *word, size_t length) {
-    if (self->failed || !reader_more(self))
+    if (self->failed || !reader_has_word(self))
         return false;
 
-    return self->end - self->at == length && memcmp(self->text + self->at, word, length) == 0;
+    return self->word_end - self->word_start == length &&
+           memcmp(self->text + self->word_start, word, length) == 0;
 }
 
-bool reader_is(const struct reader *self, const char *word) {
+bool reader_word_equals(const struct reader *self, const char *word) {
     return word_is(self, word, strlen(word));
 }
 
-bool reader_word(struct reader *self, const char *words) {
-    const size_t first = strcspn(words, " ");
-    if (!word_is(self, words, first))
-        return note_wanted(self, WANT_WORD, words);
+bool reader_word(struct reader *self, const char *phrase) {
+    const size_t first = strcspn(phrase, " ");
+    if (!word_is(self, phrase, first))
+        return record_expected(self, EXPECTED_WORD, phrase);
     (void)advance(self);
-    return words[first] == '\0' || reader_word(self, words + first + 1) || reader_fail(self);
+    return phrase[first] == '\0' || reader_word(self, phrase + first + 1) || reader_fail(self);
 }
 
 int reader_choice(struct reader *self, const char *const *words, int count) {
@@ -287,18 +290,18 @@ int reader_choice(struct reader *self, const char *const *words, int count) {
     return -1;
 }
 
-size_t reader_any(struct reader *self, const char **word) {
-    const size_t length = self->end - self->at;
-    if (self->failed || !reader_more(self))
+size_t reader_any_word(struct reader *self, const char **word) {
+    const size_t length = self->word_end - self->word_start;
+    if (self->failed || !reader_has_word(self))
         return 0;
-    *word = self->text + self->at;
+    *word = self->text + self->word_start;
     (void)advance(self);
     return length;
 }
 
 bool reader_end(struct reader *self) {
-    (void)note_wanted(self, WANT_END, "the end of the line");
-    return !self->failed && (!reader_more(self) || reader_fail(self));
+    (void)record_expected(self, EXPECTED_END, "the end of the line");
+    return !self->failed && (!reader_has_word(self) || reader_fail(self));
 }
 
 /* ---- values ---------------------------------------------------------------------------------- */
@@ -307,41 +310,43 @@ bool reader_node(struct reader *self, uint8_t *out) {
     if (self->failed)
         return false;
 
-    const char name = self->end - self->at == 1 ? self->text[self->at] : '\0';
-    if (name < 'A' || name > last_name(self))
-        return !set_equal(self->named, set_all(self->nodes)) &&
-               note_wanted(self, WANT_NODE, "a node");
+    const char name = self->word_end - self->word_start == 1 ? self->text[self->word_start] : '\0';
+    if (name < 'A' || name > last_node_letter(self))
+        return !set_equal(self->used_nodes, set_all(self->node_count)) &&
+               record_expected(self, EXPECTED_NODE, "a node");
     const uint8_t node = (uint8_t)(name - 'A');
-    if (set_has(self->named, node))
+    if (set_has(self->used_nodes, node))
         return reader_failf(self, "`%c` is named twice", name);
 
-    self->named = set_with(self->named, node);
-    /* The caller may empty `named` for another list on the same line; the first column stays. */
-    if (self->column[node] == 0) {
+    self->used_nodes = set_with(self->used_nodes, node);
+    /* The caller may empty `used_nodes` for another list on the same line; the first column stays.
+     */
+    if (self->node_column[node] == 0) {
         const uint32_t column = reader_column(self);
-        self->column[node] = column < UINT16_MAX ? (uint16_t)column : UINT16_MAX;
+        self->node_column[node] = column < UINT16_MAX ? (uint16_t)column : UINT16_MAX;
     }
 
     *out = node;
     return advance(self);
 }
 
-/* Reads a duration that begins `skip` bytes into the word.  If `counted`, its unit may be a
- * timer of the protocol ("2P"), and then its amount is in thousandths.  `what` names it in
+/* Reads a duration that begins `skip` bytes into the word.  If `allow_timer_units`, its unit may be
+ * a timer of the protocol ("2P"), and then its amount is in thousandths.  `description` names it in
  * messages. */
-static bool read_duration(struct reader *self, size_t skip, bool counted, const char *what,
-                          struct duration *out) {
+static bool read_duration(struct reader *self, size_t skip, bool allow_timer_units,
+                          const char *description, struct duration *out) {
     struct duration duration;
     if (self->failed ||
-        !text_parse_counted(self->text + self->at + skip, self->end - self->at - skip, &duration) ||
-        (!counted && duration.unit != DURATION_US))
-        return note_wanted(self, WANT_DURATION, what);
+        !text_parse_symbolic_duration(self->text + self->word_start + skip,
+                                      self->word_end - self->word_start - skip, &duration) ||
+        (!allow_timer_units && duration.unit != DURATION_US))
+        return record_expected(self, EXPECTED_DURATION, description);
 
     /* Errors point at the number, behind what is skipped. */
-    self->at += skip;
+    self->word_start += skip;
     if (duration.unit == DURATION_US && duration.amount > STATEMENT_DURATION_MAX_US)
         return reader_failf(self, "too long: expected at most 1000000s");
-    if (duration.unit != DURATION_US && duration.amount > TIMERS_COUNTED_MAX * 1000)
+    if (duration.unit != DURATION_US && duration.amount > TIMER_MULTIPLE_MAX * 1000)
         return reader_failf(self, "too long: expected at most 1000 of a timer");
 
     *out = duration;
@@ -356,12 +361,12 @@ bool reader_duration(struct reader *self, int64_t *out_us) {
     return true;
 }
 
-bool reader_counted(struct reader *self, struct duration *out) {
+bool reader_symbolic_duration(struct reader *self, struct duration *out) {
     return read_duration(self, 0, true, "a duration such as 200ms or 1.5s", out);
 }
 
 bool reader_time(struct reader *self, struct duration *out, bool *relative) {
-    *relative = reader_starts(self, "+");
+    *relative = reader_starts_with_any(self, "+");
     /* A plus sign is the one byte to skip. */
     return read_duration(self, *relative, true, "a time such as 2s or +200ms", out);
 }
@@ -369,11 +374,12 @@ bool reader_time(struct reader *self, struct duration *out, bool *relative) {
 bool reader_offset(struct reader *self, int64_t *out_us) {
     const int64_t max_us = 10000 * US_PER_DAY;
     int64_t us;
-    if (self->failed || !text_parse_offset(self->text + self->at, self->end - self->at, &us)) {
-        if (!self->failed && reader_starts(self, "+-.0123456789"))
+    if (self->failed ||
+        !text_parse_offset(self->text + self->word_start, self->word_end - self->word_start, &us)) {
+        if (!self->failed && reader_starts_with_any(self, "+-.0123456789"))
             return reader_fail_with(self, "a step has a sign, a number and a unit (us, ms, s, m, "
                                           "h or d), such as +1h or -90s");
-        return note_wanted(self, WANT_VALUE, "a step such as +1h or -90s");
+        return record_expected(self, EXPECTED_VALUE, "a step such as +1h or -90s");
     }
 
     if (us == 0)
@@ -386,34 +392,38 @@ bool reader_offset(struct reader *self, int64_t *out_us) {
 }
 
 bool reader_percent(struct reader *self, uint32_t *out_ppm) {
-    if (self->failed || !text_parse_percent(self->text + self->at, self->end - self->at, out_ppm))
-        return note_wanted(self, WANT_VALUE, "a percentage from 0 to 100");
+    if (self->failed || !text_parse_percent(self->text + self->word_start,
+                                            self->word_end - self->word_start, out_ppm))
+        return record_expected(self, EXPECTED_VALUE, "a percentage from 0 to 100");
     return advance(self);
 }
 
-bool reader_int(struct reader *self, const char *what, int64_t min, int64_t max, int64_t *out) {
+bool reader_int(struct reader *self, const char *description, int64_t min, int64_t max,
+                int64_t *out) {
     int64_t value;
-    if (self->failed || !text_parse_int(self->text + self->at, self->end - self->at, &value) ||
+    if (self->failed ||
+        !text_parse_int(self->text + self->word_start, self->word_end - self->word_start, &value) ||
         value < min || value > max)
-        return note_wanted(self, WANT_VALUE, what);
+        return record_expected(self, EXPECTED_VALUE, description);
     *out = value;
     return advance(self);
 }
 
 bool reader_seed(struct reader *self, uint64_t *out) {
-    if (self->failed || !text_parse_uint(self->text + self->at, self->end - self->at, out))
-        return note_wanted(self, WANT_VALUE, "a number, decimal or 0x...");
+    if (self->failed ||
+        !text_parse_uint(self->text + self->word_start, self->word_end - self->word_start, out))
+        return record_expected(self, EXPECTED_VALUE, "a number, decimal or 0x...");
     return advance(self);
 }
 
-bool reader_name(struct reader *self, char *out, size_t bytes) {
-    const char *word = self->text + self->at;
-    const size_t length = self->end - self->at;
+bool reader_file_name(struct reader *self, char *out, size_t bytes) {
+    const char *word = self->text + self->word_start;
+    const size_t length = self->word_end - self->word_start;
     size_t plain = 0;
     while (plain < length && strchr("/\\%", word[plain]) == NULL)
         plain++;
     if (self->failed || length == 0 || plain < length)
-        return note_wanted(self, WANT_VALUE, "a word without `/` or `%`");
+        return record_expected(self, EXPECTED_VALUE, "a word without `/` or `%`");
     if (word[0] == '.')
         return reader_failf(self, "a name cannot begin with a dot");
     if (length >= bytes)
@@ -424,19 +434,20 @@ bool reader_name(struct reader *self, char *out, size_t bytes) {
     return advance(self);
 }
 
-bool reader_identifier(struct reader *self, const char *what, char *out, size_t bytes) {
-    bool fits = reader_starts(self, "abcdefghijklmnopqrstuvwxyz");
-    for (size_t i = self->at; i < self->end; i++)
-        fits &= strchr("abcdefghijklmnopqrstuvwxyz0123456789-_", self->text[i]) != NULL;
+bool reader_identifier(struct reader *self, const char *description, char *out, size_t bytes) {
+    bool is_valid = reader_starts_with_any(self, "abcdefghijklmnopqrstuvwxyz");
+    for (size_t i = self->word_start; i < self->word_end; i++)
+        is_valid &= strchr("abcdefghijklmnopqrstuvwxyz0123456789-_", self->text[i]) != NULL;
 
-    return fits ? reader_name(self, out, bytes) : note_wanted(self, WANT_VALUE, what);
+    return is_valid ? reader_file_name(self, out, bytes)
+                    : record_expected(self, EXPECTED_VALUE, description);
 }
 
-bool reader_text(struct reader *self, char *out, size_t bytes) {
-    const char *text = self->text + self->at;
-    const size_t length = self->length - self->at;
+bool reader_rest_of_line(struct reader *self, char *out, size_t bytes) {
+    const char *text = self->text + self->word_start;
+    const size_t length = self->length - self->word_start;
     if (self->failed || length == 0)
-        return note_wanted(self, WANT_VALUE, "a text");
+        return record_expected(self, EXPECTED_VALUE, "a text");
     if (length >= bytes)
         return reader_failf(self, "the text is too long: expected at most %zu bytes, not %zu",
                             bytes - 1, length);
@@ -445,53 +456,54 @@ bool reader_text(struct reader *self, char *out, size_t bytes) {
 
     out[length] = '\0';
     /* Make the rest of the line the current word, so that advance() consumes it. */
-    self->end = self->length;
+    self->word_end = self->length;
     return advance(self);
 }
 
-bool reader_object(struct reader *self, char *out, size_t bytes) {
-    const char *text = self->text + self->at;
-    size_t wrong;
-    if (self->failed || !reader_starts(self, "{"))
-        return note_wanted(self, WANT_VALUE, "a message such as {\"type\":\"stand\"}");
-    /* On failure, `wrong` is the offset of the first bad byte, at which the error then points. */
-    if (!json_check(text, self->length - self->at, &wrong)) {
+bool reader_json_message(struct reader *self, char *out, size_t bytes) {
+    const char *text = self->text + self->word_start;
+    size_t error_offset;
+    if (self->failed || !reader_starts_with_any(self, "{"))
+        return record_expected(self, EXPECTED_VALUE, "a message such as {\"type\":\"stand\"}");
+    /* On failure, `error_offset` is the offset of the first bad byte, at which the error then
+     * points. */
+    if (!json_validate(text, self->length - self->word_start, &error_offset)) {
         struct text rest = text_local(STATEMENT_MESSAGE_BYTES);
-        self->at += wrong;
-        if (!reader_more(self))
+        self->word_start += error_offset;
+        if (!reader_has_word(self))
             return reader_failf(self, "this is not JSON: it ends too early");
         quote(self, self->length, &rest);
         return reader_failf(self, "this is not JSON: unexpected %s", rest.data);
     }
 
     const char *type = json_find(text, "type");
-    if (type != NULL && json_type_of(type) == JSON_STRING && !json_string_is(type, ""))
-        return reader_text(self, out, bytes);
+    if (type != NULL && json_type_of(type) == JSON_STRING && !json_string_equals(type, ""))
+        return reader_rest_of_line(self, out, bytes);
 
     return reader_failf(self, "the message needs a \"type\", such as {\"type\":\"stand\"}");
 }
 
 bool reader_quoted(struct reader *self, char *out, size_t bytes) {
-    if (self->failed || !reader_starts(self, "\""))
-        return note_wanted(self, WANT_VALUE, "a text in \"...\"");
+    if (self->failed || !reader_starts_with_any(self, "\""))
+        return record_expected(self, EXPECTED_VALUE, "a text in \"...\"");
 
-    const size_t end = closing_quote(self->text, self->length, self->at);
+    const size_t end = closing_quote(self->text, self->length, self->word_start);
     if (end == self->length)
         return reader_failf(self, "the text has no closing \"");
 
-    struct text text = text_in(out, bytes);
-    for (size_t at = self->at + 1; at < end; at++) {
+    struct text text = text_init(out, bytes);
+    for (size_t at = self->word_start + 1; at < end; at++) {
         if (self->text[at] == '\\')
             at++;
         text_add_char(&text, self->text[at]);
     }
 
-    if (text.cut)
+    if (text.truncated)
         return reader_failf(self, "the text is too long: at most %zu bytes", bytes - 1);
     if (text.length == 0)
         return reader_failf(self, "the text is empty");
 
-    self->end = end + 1;
+    self->word_end = end + 1;
     return advance(self);
 }
 

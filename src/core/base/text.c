@@ -15,15 +15,15 @@
 #include "core/base/require.h"
 #include "core/base/time.h"
 
-struct text text_in(char *buffer, size_t bytes) {
+struct text text_init(char *buffer, size_t bytes) {
     REQUIRE(bytes >= 1);
     buffer[0] = '\0';
-    return (struct text){ .data = buffer, .bytes = bytes };
+    return (struct text){ .data = buffer, .capacity = bytes };
 }
 
 void text_add_n(struct text *self, const char *string, size_t length) {
     /* If not all fit, they go one by one, to cut between characters. */
-    if (self->cut || length >= self->bytes - self->length) {
+    if (self->truncated || length >= self->capacity - self->length) {
         for (size_t i = 0; i < length; i++)
             text_add_char(self, string[i]);
         return;
@@ -40,7 +40,7 @@ void text_add(struct text *self, const char *string) {
 }
 
 void text_add_char(struct text *self, char c) {
-    if (!self->cut && self->length + 1 < self->bytes) {
+    if (!self->truncated && self->length + 1 < self->capacity) {
         self->data[self->length++] = c;
         self->data[self->length] = '\0';
         return;
@@ -48,7 +48,7 @@ void text_add_char(struct text *self, char c) {
 
     /* The first byte that does not fit is in the middle of a character: take back that
      * character's earlier continuation bytes, and then its lead byte. */
-    if (!self->cut && text_is_continuation(c)) {
+    if (!self->truncated && text_is_continuation(c)) {
         while (self->length > 0 && text_is_continuation(self->data[self->length - 1]))
             self->length--;
         if (self->length > 0)
@@ -56,31 +56,31 @@ void text_add_char(struct text *self, char c) {
         self->data[self->length] = '\0';
     }
 
-    self->cut = true;
+    self->truncated = true;
 }
 
-void text_add_blanks(struct text *self, int count) {
+void text_add_spaces(struct text *self, int count) {
     for (int i = 0; i < count; i++)
         text_add_char(self, ' ');
 }
 
-void text_add_code(struct text *self, uint32_t code) {
+void text_add_codepoint(struct text *self, uint32_t code) {
     static const unsigned char lead[] = { 0x00, 0xc0, 0xe0, 0xf0 };
-    const int more = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
-    text_add_char(self, (char)(lead[more] | code >> 6 * more));
-    for (int i = more - 1; i >= 0; i--)
+    const int continuation_bytes = (code >= 0x80) + (code >= 0x800) + (code >= 0x10000);
+    text_add_char(self, (char)(lead[continuation_bytes] | code >> 6 * continuation_bytes));
+    for (int i = continuation_bytes - 1; i >= 0; i--)
         text_add_char(self, (char)(0x80u | (code >> 6 * i & 0x3fu)));
 }
 
 void text_copy(char *out, size_t bytes, const char *string) {
-    struct text text = text_in(out, bytes);
+    struct text text = text_init(out, bytes);
     text_add(&text, string);
 }
 
 /* ---- foreign text ------------------------------------------------------------------ */
 
-bool text_is_hidden(uint32_t code) {
-    static const uint32_t hidden[][2] = {
+bool text_is_unprintable(uint32_t code) {
+    static const uint32_t unprintable[][2] = {
         { 0x00, 0x1f },     { 0x7f, 0x9f },     /* controls */
         { 0xad, 0xad },     { 0x61c, 0x61c },   /* soft hyphen, Arabic letter mark */
         { 0x180e, 0x180e }, { 0x200b, 0x200b }, /* spaces of no width; the joiners after it stay */
@@ -90,8 +90,8 @@ bool text_is_hidden(uint32_t code) {
         { 0xfffe, 0xffff }, { 0xe0000, 0xe0fff }, /* no characters, tags */
     };
 
-    for (size_t i = 0; i < COUNT_OF(hidden); i++) {
-        if (code >= hidden[i][0] && code <= hidden[i][1])
+    for (size_t i = 0; i < COUNT_OF(unprintable); i++) {
+        if (code >= unprintable[i][0] && code <= unprintable[i][1])
             return true;
     }
 
@@ -100,27 +100,27 @@ bool text_is_hidden(uint32_t code) {
 
 /* Returns the first code point of the string, its length in *bytes, and whether it is hidden.  A
  * byte that is not UTF-8 counts as a hidden U+FFFD. */
-static uint32_t next_code(const char *string, size_t *bytes, bool *hidden) {
+static uint32_t next_codepoint(const char *string, size_t *bytes, bool *unprintable) {
     /* No length is needed: the string's NUL is no continuation byte, so nothing beyond it is
      * read. */
-    *bytes = text_character(string, SIZE_MAX);
-    const uint32_t code = *bytes > 0 ? text_code(string, *bytes) : 0xfffd;
-    *hidden = *bytes == 0 || text_is_hidden(code);
+    *bytes = text_char_length(string, SIZE_MAX);
+    const uint32_t code = *bytes > 0 ? text_decode_char(string, *bytes) : 0xfffd;
+    *unprintable = *bytes == 0 || text_is_unprintable(code);
     if (*bytes == 0)
         *bytes = 1;
     return code;
 }
 
-size_t text_add_visible(struct text *self, const char *string) {
+size_t text_add_escaped_char(struct text *self, const char *string) {
     size_t bytes;
-    bool hidden;
+    bool unprintable;
     if (*string >= 0x20 && *string < 0x7f) { /* nearly all are */
         text_add_char(self, *string);
         return 1;
     }
 
-    uint32_t code = next_code(string, &bytes, &hidden);
-    if (!hidden) {
+    uint32_t code = next_codepoint(string, &bytes, &unprintable);
+    if (!unprintable) {
         text_add_n(self, string, bytes);
         return bytes;
     }
@@ -145,22 +145,22 @@ static bool needs_quotes(const char *word) {
 }
 
 void text_add_shell_word(struct text *self, const char *word) {
-    bool hidden = false;
-    for (size_t at = 0, bytes; word[at] != '\0' && !hidden; at += bytes)
-        (void)next_code(word + at, &bytes, &hidden);
-    if (!hidden) {
-        text_add_argument(self, word);
+    bool unprintable = false;
+    for (size_t at = 0, bytes; word[at] != '\0' && !unprintable; at += bytes)
+        (void)next_codepoint(word + at, &bytes, &unprintable);
+    if (!unprintable) {
+        text_add_posix_quoted(self, word);
         return;
     }
 
     text_add(self, "$'");
     for (size_t bytes; *word != '\0'; word += bytes) {
-        (void)next_code(word, &bytes, &hidden);
+        (void)next_codepoint(word, &bytes, &unprintable);
         if (*word == '\'' || *word == '\\')
             text_add_char(self, '\\');
-        if (!hidden)
+        if (!unprintable)
             text_add_n(self, word, bytes);
-        for (size_t i = 0; hidden && i < bytes; i++)
+        for (size_t i = 0; unprintable && i < bytes; i++)
             text_addf(self, "\\x%02x", (unsigned char)word[i]);
     }
 
@@ -174,7 +174,7 @@ void text_add_shell_path(struct text *self, const char *path) {
     text_add_shell_word(self, path);
 }
 
-void text_add_argument(struct text *self, const char *argument) {
+void text_add_posix_quoted(struct text *self, const char *argument) {
     const bool quotes = *argument == '\0' || needs_quotes(argument);
     if (quotes)
         text_add_char(self, '\'');
@@ -193,13 +193,13 @@ void text_add_argument(struct text *self, const char *argument) {
 /* Returns the columns of the first character once it is made visible, and its length in *bytes.
  * An escape takes six columns, and a code point beyond 16 bits takes two escapes. */
 static int next_columns(const char *string, size_t *bytes) {
-    bool hidden;
+    bool unprintable;
     *bytes = 1;
     if (*string >= 0x20 && *string < 0x7f)
         return 1;
 
-    const uint32_t code = next_code(string, bytes, &hidden);
-    if (hidden)
+    const uint32_t code = next_codepoint(string, bytes, &unprintable);
+    if (unprintable)
         return code > 0xffff ? 12 : 6;
 
     /* The width is -1 for a character that the locale does not know as printable. */
@@ -254,9 +254,9 @@ size_t text_fit_words(const char *text, int columns) {
 
 /* Adds a string, made visible, as %s would.  `spec` is the conversion without its letter, such
  * as "%-12.40"; its width counts columns, and its precision characters. */
-static void add_string(struct text *self, const char *spec, const char *string) {
+static void add_padded_string(struct text *self, const char *spec, const char *string) {
     while (spec[1] == '\0' && *string != '\0')
-        string += text_add_visible(self, string);
+        string += text_add_escaped_char(self, string);
     if (spec[1] == '\0')
         return; /* nearly all have neither width nor precision */
 
@@ -265,16 +265,16 @@ static void add_string(struct text *self, const char *spec, const char *string) 
     /* Without a precision, this counts down from -1 and so never reaches 0. */
     int precision = *end == '.' ? (int)strtol(end + 1, NULL, 10) : -1;
 
-    int blanks = abs(width);
+    int padding = abs(width);
     const char *stop = string;
     for (size_t bytes; *stop != '\0' && precision != 0; precision--, stop += bytes)
-        blanks -= next_columns(stop, &bytes);
+        padding -= next_columns(stop, &bytes);
 
-    for (; width > 0 && blanks > 0; blanks--)
+    for (; width > 0 && padding > 0; padding--)
         text_add_char(self, ' ');
     while (string < stop)
-        string += text_add_visible(self, string);
-    for (; blanks > 0; blanks--)
+        string += text_add_escaped_char(self, string);
+    for (; padding > 0; padding--)
         text_add_char(self, ' ');
 }
 
@@ -302,13 +302,13 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
         const char letter = *format++;
         if (letter == 's') {
             const char *string = va_arg(arguments, const char *);
-            add_string(self, spec.data, string != NULL ? string : "(null)");
+            add_padded_string(self, spec.data, string != NULL ? string : "(null)");
             continue;
         }
 
         if (letter == 'c' || letter == '%') {
             value[0] = letter == 'c' ? (char)va_arg(arguments, int) : '%';
-            add_string(self, spec.data, value);
+            add_padded_string(self, spec.data, value);
             continue;
         }
 
@@ -340,7 +340,7 @@ void text_vaddf(struct text *self, const char *format, va_list arguments) {
 }
 
 char *text_format(char *out, size_t bytes, const char *format, ...) {
-    struct text text = text_in(out, bytes);
+    struct text text = text_init(out, bytes);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
@@ -393,9 +393,9 @@ void text_add_separator(struct text *self, int index, int count, const char *las
 
 /* Lists the letters of the nodes, with `last` before the last one and `between` before the
  * others. */
-static struct short_text join(struct node_set set, const char *between, const char *last) {
+static struct short_text join_nodes(struct node_set set, const char *between, const char *last) {
     struct short_text out;
-    struct text text = text_in(out.data, sizeof out.data);
+    struct text text = text_init(out.data, sizeof out.data);
     for (uint8_t node = set_first(set); node != NODE_NONE; node = set_first(set)) {
         set = set_without(set, node);
         if (text.length > 0)
@@ -407,15 +407,15 @@ static struct short_text join(struct node_set set, const char *between, const ch
 }
 
 struct short_text short_letters(struct node_set set) {
-    return join(set, "", "");
+    return join_nodes(set, "", "");
 }
 
 struct short_text short_set(struct node_set set) {
-    return set_is_empty(set) ? short_format("nobody") : join(set, " ", " ");
+    return set_is_empty(set) ? short_format("nobody") : join_nodes(set, " ", " ");
 }
 
 struct short_text short_names(struct node_set set) {
-    return set_is_empty(set) ? short_format("nobody") : join(set, ", ", " and ");
+    return set_is_empty(set) ? short_format("nobody") : join_nodes(set, ", ", " and ");
 }
 
 /* The units of durations.  `scale` turns a number into microseconds, or into thousandths of a
@@ -463,7 +463,7 @@ struct short_text short_duration(int64_t us) {
     return short_format("%lldus", (long long)us);
 }
 
-struct short_text short_counted(struct duration duration) {
+struct short_text short_symbolic_duration(struct duration duration) {
     if (duration.unit == DURATION_US)
         return short_duration(duration.amount);
     return short_format("%s%s", short_decimal(duration.amount, 1000).data,
@@ -473,7 +473,7 @@ struct short_text short_counted(struct duration duration) {
 
 struct short_text short_count(uint64_t count) {
     struct short_text out;
-    struct text digits = text_local(24), text = text_in(out.data, sizeof out.data);
+    struct text digits = text_local(24), text = text_init(out.data, sizeof out.data);
     text_addf(&digits, "%" PRIu64, count);
 
     for (size_t i = 0; i < digits.length; i++) {
@@ -493,7 +493,7 @@ struct short_text short_seconds(int64_t us) {
 
 struct short_text short_format(const char *format, ...) {
     struct short_text out;
-    struct text text = text_in(out.data, sizeof out.data);
+    struct text text = text_init(out.data, sizeof out.data);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
@@ -523,7 +523,7 @@ const char *node_name(uint8_t node) {
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
-size_t text_character(const char *string, size_t length) {
+size_t text_char_length(const char *string, size_t length) {
     /* By RFC 3629 there are no overlong forms, no surrogates, and nothing above U+10FFFF. */
     const unsigned char *at = (const unsigned char *)string;
     if (at[0] < 0x80)
@@ -542,11 +542,11 @@ size_t text_character(const char *string, size_t length) {
 
     const bool overlong = (at[0] == 0xE0 && at[1] < 0xA0) || (at[0] == 0xF0 && at[1] < 0x90);
     const bool surrogate = at[0] == 0xED && at[1] >= 0xA0;
-    const bool beyond = at[0] == 0xF4 && at[1] >= 0x90;
-    return overlong || surrogate || beyond ? 0 : size;
+    const bool too_large = at[0] == 0xF4 && at[1] >= 0x90;
+    return overlong || surrogate || too_large ? 0 : size;
 }
 
-uint32_t text_code(const char *character, size_t bytes) {
+uint32_t text_decode_char(const char *character, size_t bytes) {
     uint32_t code = (unsigned char)character[0] & (bytes == 1 ? 0x7fu : 0xffu >> (bytes + 1));
     for (size_t i = 1; i < bytes; i++)
         code = code << 6 | ((unsigned char)character[i] & 0x3fu);
@@ -562,14 +562,14 @@ const char *text_next_line(const char **at, const char *end, size_t *length) {
     return line;
 }
 
-int text_find(const char *text, size_t bytes, const char *part) {
-    const size_t length = strlen(part);
+int text_find(const char *text, size_t bytes, const char *needle) {
+    const size_t length = strlen(needle);
     for (size_t at = 0; at + length <= bytes; at++) {
-        size_t same = 0;
-        while (same < length &&
-               tolower((unsigned char)text[at + same]) == tolower((unsigned char)part[same]))
-            same++;
-        if (same == length)
+        size_t matched = 0;
+        while (matched < length && tolower((unsigned char)text[at + matched]) ==
+                                       tolower((unsigned char)needle[matched]))
+            matched++;
+        if (matched == length)
             return (int)at;
     }
 
@@ -641,7 +641,7 @@ static bool parse_scaled(const char *string, size_t length, int64_t scale, int64
     return length > (point ? 1 : 0);
 }
 
-bool text_parse_counted(const char *string, size_t length, struct duration *out) {
+bool text_parse_symbolic_duration(const char *string, size_t length, struct duration *out) {
     if (length == 1 && string[0] == '0') {
         *out = (struct duration){ 0 };
         return true;
@@ -664,7 +664,7 @@ bool text_parse_counted(const char *string, size_t length, struct duration *out)
 
 bool text_parse_duration(const char *string, size_t length, int64_t *out_us) {
     struct duration duration;
-    if (!text_parse_counted(string, length, &duration) || duration.unit != DURATION_US)
+    if (!text_parse_symbolic_duration(string, length, &duration) || duration.unit != DURATION_US)
         return false;
     *out_us = duration.amount;
     return true;
@@ -709,7 +709,7 @@ static bool is_same_letter(char a, char b) {
     return tolower((unsigned char)a) == tolower((unsigned char)b);
 }
 
-static size_t least_of(size_t a, size_t b) {
+static size_t min_size(size_t a, size_t b) {
     return a < b ? a : b;
 }
 
@@ -726,17 +726,17 @@ static size_t edit_distance(const char *a, size_t a_length, const char *b, size_
         for (size_t j = 1; j <= b_length; j++) {
             const size_t changed =
                 edits[i - 1][j - 1] + (is_same_letter(a[i - 1], b[j - 1]) ? 0 : 1);
-            edits[i][j] = least_of(changed, least_of(edits[i - 1][j], edits[i][j - 1]) + 1);
+            edits[i][j] = min_size(changed, min_size(edits[i - 1][j], edits[i][j - 1]) + 1);
             if (i > 1 && j > 1 && is_same_letter(a[i - 1], b[j - 2]) &&
                 is_same_letter(a[i - 2], b[j - 1]))
-                edits[i][j] = least_of(edits[i][j], edits[i - 2][j - 2] + 1);
+                edits[i][j] = min_size(edits[i][j], edits[i - 2][j - 2] + 1);
         }
     }
 
     return edits[a_length][b_length];
 }
 
-const char *text_nearest(const char *word, const char *const *words, size_t count) {
+const char *text_closest_match(const char *word, const char *const *words, size_t count) {
     const size_t length = strlen(word);
     const char *best = NULL;
     size_t best_distance = SIZE_MAX;
@@ -749,7 +749,7 @@ const char *text_nearest(const char *word, const char *const *words, size_t coun
             continue;
 
         const size_t distance = edit_distance(word, length, words[i], other);
-        const size_t allowed = least_of(length, other) >= LONG_WORD ? 2 : 1;
+        const size_t allowed = min_size(length, other) >= LONG_WORD ? 2 : 1;
         if (distance <= allowed && distance < best_distance) {
             best = words[i];
             best_distance = distance;

@@ -22,11 +22,13 @@
 #include "core/trace/summary.h"
 #include "core/trace/summary_source.h"
 
-#define UNTOLD_US (500 * US_PER_MS) /* so much waiting may have had no BUSY event as yet */
+#define UNREPORTED_WAIT_US (500 * US_PER_MS) /* so much waiting may have had no BUSY event as yet  \
+                                              */
 
 /* ---- which failures hang on time ---- */
 
-struct timed_failure judge_busy_missed(int64_t limit_us, int64_t until_us, enum overdue overdue) {
+struct timed_failure timed_failure_from_limit(int64_t limit_us, int64_t until_us,
+                                              enum overdue_kind overdue) {
     return (struct timed_failure){ .miss = { .from_us = time_minus(until_us, limit_us),
                                              .until_us = until_us },
                                    .overdue = overdue };
@@ -35,24 +37,24 @@ struct timed_failure judge_busy_missed(int64_t limit_us, int64_t until_us, enum 
 /* Returns the span on which a violation hangs.  It is empty if the violation is certain. */
 static struct timed_failure span_of_violation(const struct monitor *monitor,
                                               const struct event *event) {
-    const struct subject_judge *judges = subject_judge_of(monitor->state.subject);
+    const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
     const int64_t t_us = event_violated_us(event);
 
     switch ((enum property)event->property) {
-    case PROPERTY_L2:
-        return judge_busy_missed(t_us, t_us, OVERDUE_OUTAGE);
-    case PROPERTY_L3:
-        return judge_busy_missed(monitor->header.elect.timers.vote_timeout_us, t_us,
-                                 OVERDUE_UNSEEN);
-    case PROPERTY_O1:
+    case PROPERTY_FIRST_ELECTION:
+        return timed_failure_from_limit(t_us, t_us, OVERDUE_OUTAGE);
+    case PROPERTY_STABILITY:
+        return timed_failure_from_limit(monitor->header.elect.timers.vote_timeout_us, t_us,
+                                        OVERDUE_UNTRACKED);
+    case PROPERTY_DOWNTIME_LIMIT:
         if (monitor->state.availability.failovers.leader == NODE_NONE)
-            return judge_busy_missed(t_us, t_us, OVERDUE_OUTAGE);
-        return judge_busy_missed(monitor->header.max_downtime_us, t_us, OVERDUE_OUTAGE);
-    case PROPERTY_N1:
+            return timed_failure_from_limit(t_us, t_us, OVERDUE_OUTAGE);
+        return timed_failure_from_limit(monitor->header.max_downtime_us, t_us, OVERDUE_OUTAGE);
+    case PROPERTY_NODE_PROTOCOL:
         return (struct timed_failure){ .miss.from_us = monitor->busy.error_from_us,
                                        .miss.until_us = monitor->busy.error_until_us };
     default:
-        return judges->span != NULL ? judges->span(monitor, event) : TIMED_FAILURE_CERTAIN;
+        return checker->span != NULL ? checker->span(monitor, event) : TIMED_FAILURE_CERTAIN;
     }
 }
 
@@ -63,39 +65,39 @@ static struct timed_failure span_of(const struct monitor *monitor, const struct 
     return (struct timed_failure){
         .miss.from_us = event->span_from_us,
         .miss.until_us = event->span_until_us,
-        .overdue = event->lacks_leader ? OVERDUE_OUTAGE : OVERDUE_UNSEEN,
+        .overdue = event->is_leaderless ? OVERDUE_OUTAGE : OVERDUE_UNTRACKED,
     };
 }
 
 static bool is_certain(const struct monitor *monitor, const struct timed_failure *timed) {
-    const struct subject_judge *judges = subject_judge_of(monitor->state.subject);
+    const struct subject_checker *checker = subject_checker_of(monitor->state.subject);
     if (monitor->header.engine != ENGINE_THREADS || timed->miss.from_us >= timed->miss.until_us)
         return true;
-    return timed->overdue == OVERDUE_OUTAGE && judges->is_outage_certain != NULL &&
-           judges->is_outage_certain(&monitor->state);
+    return timed->overdue == OVERDUE_OUTAGE && checker->is_outage_certain != NULL &&
+           checker->is_outage_certain(&monitor->state);
 }
 
 /* ---- for how long the trouble goes on ---- */
 
 /* Returns until when the outage that there was at at_us has lasted by now_us, or TIME_PAST. */
-static int64_t outage_lasted_us(const struct state *state, int64_t at_us, int64_t now_us) {
+static int64_t outage_end_us(const struct state *state, int64_t at_us, int64_t now_us) {
     const struct summary_source *source = summary_source_of(state);
     const struct outage outage = source->longest_outage != NULL
                                      ? source->longest_outage(state, at_us, now_us)
-                                     : state_availability(state, now_us).last_down;
+                                     : state_availability(state, now_us).last_outage;
     return outage.from_us <= at_us ? outage.from_us + outage.length_us : TIME_PAST;
 }
 
-static void note_trouble(struct missed_limit *miss, int64_t lasted_us, bool goes_on) {
-    miss->lasted_us = time_max(miss->lasted_us, lasted_us);
-    miss->has_ended = !goes_on && miss->lasted_us > miss->until_us;
+static void update_miss(struct missed_limit *miss, int64_t lasted_us, bool is_ongoing) {
+    miss->overrun_until_us = time_max(miss->overrun_until_us, lasted_us);
+    miss->has_ended = !is_ongoing && miss->overrun_until_us > miss->until_us;
 }
 
 /* An outage goes on if it would grow without another event. */
-static void follow_outage(struct missed_limit *miss, const struct state *state) {
-    const int64_t lasted_us = outage_lasted_us(state, miss->until_us, state->now_us);
+static void track_outage(struct missed_limit *miss, const struct state *state) {
+    const int64_t lasted_us = outage_end_us(state, miss->until_us, state->now_us);
     const int64_t soon_us = time_plus(state->now_us, US_PER_S);
-    note_trouble(miss, lasted_us, outage_lasted_us(state, miss->until_us, soon_us) > lasted_us);
+    update_miss(miss, lasted_us, outage_end_us(state, miss->until_us, soon_us) > lasted_us);
 }
 
 static bool is_split(const struct state *state) {
@@ -103,93 +105,94 @@ static bool is_split(const struct state *state) {
 }
 
 /* Notes for how long the trouble of a failure has gone on by now. */
-static void follow_trouble(struct timed_failure *self, const struct state *state) {
+static void track_failure(struct timed_failure *self, const struct state *state) {
     const struct availability now = state_availability(state, state->now_us);
     struct missed_limit *miss = &self->miss;
 
     switch (self->overdue) {
-    case OVERDUE_UNSEEN:
+    case OVERDUE_UNTRACKED:
         break;
     case OVERDUE_OUTAGE:
-        follow_outage(miss, state);
+        track_outage(miss, state);
         break;
     case OVERDUE_FIRST_LEADER:
         if (!miss->has_ended)
-            note_trouble(miss, state->now_us, now.failovers.leader == NODE_NONE);
+            update_miss(miss, state->now_us, now.failovers.leader == NODE_NONE);
         break;
     case OVERDUE_OVERLAP:
         if (!miss->has_ended)
-            note_trouble(miss, state->now_us, now.are_rivals);
+            update_miss(miss, state->now_us, now.has_conflict);
         break;
-    case OVERDUE_SPLIT_TOTAL:
-        note_trouble(miss,
-                     miss->from_us + summary_of(state, state->now_us).split_brain_us -
-                         self->uncounted_us,
-                     is_split(state));
+    case OVERDUE_SPLIT_BRAIN_TOTAL:
+        update_miss(miss,
+                    miss->from_us + summary_of(state, state->now_us).split_brain_us -
+                        self->uncounted_us,
+                    is_split(state));
         break;
     }
 }
 
 /* Is it of the limit on all outages, whatever has caused them? */
-static bool limits_downtime(const struct main_failure *failure) {
-    return failure->is_violation && failure->property == PROPERTY_O1;
+static bool is_downtime_violation(const struct main_failure *failure) {
+    return failure->is_violation && failure->property == PROPERTY_DOWNTIME_LIMIT;
 }
 
 /* Returns in what way a cluster lacks the one leader that was due. */
-static enum overdue lack_of_leader(const struct state *state, const struct main_failure *failure) {
+static enum overdue_kind classify_outage(const struct state *state,
+                                         const struct main_failure *failure) {
     if (state->availability.failovers.leader == NODE_NONE)
         return OVERDUE_FIRST_LEADER;
-    return state->availability.are_rivals && !limits_downtime(failure) ? OVERDUE_OVERLAP
-                                                                       : OVERDUE_OUTAGE;
+    return state->availability.has_conflict && !is_downtime_violation(failure) ? OVERDUE_OVERLAP
+                                                                               : OVERDUE_OUTAGE;
 }
 
 /* ---- the judgement ---- */
 
 /* Keeps the failure that says more; of two alike, the one that is kept already. */
-static void keep_main(struct main_failure *main, const struct main_failure *other) {
+static void keep_higher_rank(struct main_failure *main, const struct main_failure *other) {
     if (other->rank > main->rank)
         *main = *other;
 }
 
 /* Adds a failure to those that are certain, or to those that are in doubt. */
-static void sort_failure(const struct monitor *monitor, const struct timed_failure *timed,
-                         struct main_failure *certain, struct main_failure *doubtful) {
-    keep_main(busy_explains(&monitor->state.busy, &timed->miss) ? doubtful : certain,
-              &timed->failure);
+static void classify_failure(const struct monitor *monitor, const struct timed_failure *timed,
+                             struct main_failure *certain, struct main_failure *uncertain) {
+    keep_higher_rank(busy_explains(&monitor->state.busy, &timed->miss) ? uncertain : certain,
+                     &timed->failure);
 }
 
-bool judge_busy_main_failure(const struct monitor *monitor, struct main_failure *out) {
-    const struct judge_busy *self = &monitor->busy;
-    struct main_failure certain = self->certain, doubtful = self->doubtful;
+bool busy_checker_main_failure(const struct monitor *monitor, struct main_failure *out) {
+    const struct busy_checker *self = &monitor->busy;
+    struct main_failure certain = self->certain, uncertain = self->uncertain;
     for (int i = 0; i < self->count; i++)
-        sort_failure(monitor, &self->timed[i], &certain, &doubtful);
+        classify_failure(monitor, &self->timed[i], &certain, &uncertain);
 
-    *out = certain.rank > 0 ? certain : doubtful;
+    *out = certain.rank > 0 ? certain : uncertain;
     return certain.rank > 0;
 }
 
-void judge_busy_fail(struct monitor *monitor, const struct event *event,
-                     const struct main_failure *failure) {
-    struct judge_busy *self = &monitor->busy;
+void busy_checker_add_failure(struct monitor *monitor, const struct event *event,
+                              const struct main_failure *failure) {
+    struct busy_checker *self = &monitor->busy;
     struct timed_failure timed = span_of(monitor, event);
     if (is_certain(monitor, &timed)) {
-        keep_main(&self->certain, failure);
+        keep_higher_rank(&self->certain, failure);
         return;
     }
 
     if (self->count == TIMED_FAILURES_MAX) {
-        sort_failure(monitor, &self->timed[0], &self->certain, &self->doubtful);
+        classify_failure(monitor, &self->timed[0], &self->certain, &self->uncertain);
         memmove(self->timed, self->timed + 1, (size_t)--self->count * sizeof *self->timed);
     }
 
     timed.failure = *failure;
     if (timed.overdue == OVERDUE_OUTAGE)
-        timed.overdue = lack_of_leader(&monitor->state, failure);
+        timed.overdue = classify_outage(&monitor->state, failure);
     self->timed[self->count++] = timed;
 }
 
-bool judge_busy_event(struct monitor *monitor, const struct event *event) {
-    struct judge_busy *self = &monitor->busy;
+bool busy_checker_event(struct monitor *monitor, const struct event *event) {
+    struct busy_checker *self = &monitor->busy;
     if (event->kind == EVENT_ERROR) {
         self->error_from_us = event->span_from_us;
         self->error_until_us = event->span_until_us;
@@ -198,9 +201,9 @@ bool judge_busy_event(struct monitor *monitor, const struct event *event) {
     /* What a later fault adds to an outage says nothing about an earlier deadline. */
     const bool is_fault = event->kind == EVENT_COMMAND && command_is_fault(&event->command);
     for (struct timed_failure *timed = self->timed; timed < self->timed + self->count; timed++) {
-        follow_trouble(timed, &monitor->state);
-        if (is_fault && timed->overdue == OVERDUE_OUTAGE && !limits_downtime(&timed->failure))
-            timed->overdue = OVERDUE_UNSEEN;
+        track_failure(timed, &monitor->state);
+        if (is_fault && timed->overdue == OVERDUE_OUTAGE && !is_downtime_violation(&timed->failure))
+            timed->overdue = OVERDUE_UNTRACKED;
     }
 
     return self->count > 0;
@@ -212,19 +215,21 @@ static int64_t outlasts_waiting_us(const struct state *state, const struct misse
     if (waited_us == 0)
         return TIME_PAST;
 
-    return time_plus(miss->until_us, time_min(time_plus(waited_us, UNTOLD_US), state->patience_us));
+    return time_plus(miss->until_us,
+                     time_min(time_plus(waited_us, UNREPORTED_WAIT_US), state->wait_timeout_us));
 }
 
-int64_t judge_busy_open_us(const struct monitor *monitor, int64_t asked_us) {
-    const struct judge_busy *self = &monitor->busy;
-    int64_t open_us = TIME_PAST;
+int64_t busy_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
+    const struct busy_checker *self = &monitor->busy;
+    int64_t pending_until_us = TIME_PAST;
 
     for (int i = 0; i < self->count; i++) {
         const struct missed_limit *miss = &self->timed[i].miss;
-        if (self->timed[i].overdue != OVERDUE_UNSEEN && !miss->has_ended &&
-            miss->from_us <= asked_us)
-            open_us = time_max(open_us, outlasts_waiting_us(&monitor->state, miss));
+        if (self->timed[i].overdue != OVERDUE_UNTRACKED && !miss->has_ended &&
+            miss->from_us <= planned_end_us)
+            pending_until_us =
+                time_max(pending_until_us, outlasts_waiting_us(&monitor->state, miss));
     }
 
-    return open_us;
+    return pending_until_us;
 }

@@ -3,7 +3,7 @@
  *
  * A new property needs a row in PROPERTIES (trace/property.h) and a check in one of the two
  * hooks at the end of this file.  Lists, help, reports and `expect violation` follow from the
- * row.  For example, in judge_common_before():
+ * row.  For example, in common_checker_before():
  *
  *     if (event->kind == EVENT_SEND && monitor->state.node[event->from].frozen)
  *         violations_add(&monitor->found, PROPERTY_S9, "%s sends while paused",
@@ -34,75 +34,78 @@
 /* ---- S7 (channel): what arrives was sent, in order, and not across a cut or to a node that is
  * down ----
  *
- * The messages in flight are kept in the array `flying`, sorted by id.  The slot of a message that
- * has arrived is only marked as ended, so that the array need not be shifted each time.
+ * The messages in flight are kept in the array `in_flight`, sorted by id.  The slot of a message
+ * that has arrived is only marked as ended, so that the array need not be shifted each time.
  */
 
-enum { ENDED_KEPT = 256 }; /* slots are freed in bulk, once they outnumber the others by this */
+enum {
+    COMPACT_THRESHOLD = 256
+}; /* slots are freed in bulk, once they outnumber the others by this */
 
 /* Reports a violation of S7 (channel).  `problem` completes "message 7 from A to B ...". */
 static void report_message(struct monitor *monitor, const struct event *event,
                            const char *problem) {
-    violations_add(&monitor->found, PROPERTY_S7, "message %" PRIu64 " from %s to %s %s", event->id,
-                   node_name(event->from), node_name(event->to), problem);
+    violations_add(&monitor->found, PROPERTY_CHANNEL, "message %" PRIu64 " from %s to %s %s",
+                   event->id, node_name(event->from), node_name(event->to), problem);
 }
 
 /* Removes the slots of messages that have arrived or were lost, and keeps the others in order. */
-static void free_ended_slots(struct judge_channel *self) {
-    const uint32_t end = self->flying_count + self->ended_count;
-    struct flying *kept = self->flying;
+static void compact_slots(struct channel_checker *self) {
+    const uint32_t end = self->in_flight_count + self->ended_count;
+    struct in_flight_message *dest = self->in_flight;
     for (uint32_t i = 0; i < end; i++) {
-        if (!self->flying[i].ended)
-            *kept++ = self->flying[i];
+        if (!self->in_flight[i].ended)
+            *dest++ = self->in_flight[i];
     }
 
     self->ended_count = 0;
 }
 
 /* Records a message that has been sent, after checking that its id is above all earlier ones. */
-static void judge_send(struct monitor *monitor, const struct event *event) {
-    struct judge_channel *self = &monitor->channel;
+static void check_send(struct monitor *monitor, const struct event *event) {
+    struct channel_checker *self = &monitor->channel;
     if (event->id <= self->last_id) {
         report_message(monitor, event, "has an id that is not above all earlier ones");
         return;
     }
 
     self->last_id = event->id;
-    if (self->flying_count + self->ended_count == FLYING_MAX)
-        free_ended_slots(self);
-    if (self->flying_count == FLYING_MAX) {
+    if (self->in_flight_count + self->ended_count == IN_FLIGHT_MAX)
+        compact_slots(self);
+    if (self->in_flight_count == IN_FLIGHT_MAX) {
         report_message(monitor, event, "is one more in flight than can be checked");
         return;
     }
 
     /* Each cut of a link raises its generation, which shows later whether it was cut meanwhile. */
     const uint32_t generation = monitor->state.cuts.generation[event->from][event->to];
-    self->flying[self->flying_count++ + self->ended_count] =
-        (struct flying){ event->id, generation, event->from, event->to, event->reordered, false };
+    self->in_flight[self->in_flight_count++ + self->ended_count] =
+        (struct in_flight_message){ event->id, generation,       event->from,
+                                    event->to, event->reordered, false };
 }
 
 /* Takes a message out of flight: it was `delivered`, or else lost on its way.  Either way it
  * must have been sent on this link.  A delivery also needs a live receiver, a link that has not
  * been cut since the sending, and the order of sending, unless the fault `reorder` hit the
  * message. */
-static void judge_arrival(struct monitor *monitor, const struct event *event, bool delivered) {
-    struct judge_channel *self = &monitor->channel;
-    const uint32_t end = self->flying_count + self->ended_count;
+static void check_arrival(struct monitor *monitor, const struct event *event, bool delivered) {
+    struct channel_checker *self = &monitor->channel;
+    const uint32_t end = self->in_flight_count + self->ended_count;
 
     /* Binary search for its slot.  Ids rise, so at most `later` slots follow it; usually exactly
      * that many do, and the search ends at once. */
     const uint64_t later = self->last_id - event->id;
     uint32_t low = later < end ? end - 1 - (uint32_t)later : 0;
 
-    for (uint32_t high = end; low < high && self->flying[low].id < event->id;) {
+    for (uint32_t high = end; low < high && self->in_flight[low].id < event->id;) {
         const uint32_t middle = (low + high) / 2;
-        if (self->flying[middle].id < event->id)
+        if (self->in_flight[middle].id < event->id)
             low = middle + 1;
         else
             high = middle;
     }
 
-    struct flying *message = &self->flying[low];
+    struct in_flight_message *message = &self->in_flight[low];
     if (low == end || message->id != event->id || message->ended) {
         report_message(monitor, event,
                        delivered
@@ -133,9 +136,9 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
 
     message->ended = true;
     self->ended_count++;
-    self->flying_count--;
-    if (self->ended_count >= self->flying_count + ENDED_KEPT)
-        free_ended_slots(self);
+    self->in_flight_count--;
+    if (self->ended_count >= self->in_flight_count + COMPACT_THRESHOLD)
+        compact_slots(self);
 }
 
 /* ---- O1 (downtime limit): no outage is longer than `max-downtime` ---- */
@@ -145,19 +148,19 @@ static void judge_arrival(struct monitor *monitor, const struct event *event, bo
  * reported. */
 static int64_t outage_deadline_us(const struct monitor *monitor, const struct availability *now) {
     /* An outage is identified by when it began.  The wait for the first leader began at 0. */
-    const int64_t limit_us = monitor->header.max_downtime_us, from_us = now->last_down.from_us;
-    if (limit_us <= 0 || !set_is_empty(now->able) || from_us == monitor->reported_outage_us)
+    const int64_t limit_us = monitor->header.max_downtime_us, from_us = now->last_outage.from_us;
+    if (limit_us <= 0 || !set_is_empty(now->serving) || from_us == monitor->reported_outage_us)
         return TIME_NEVER;
     if (!availability_is_down(now))
         return state_first_leader_due_us(&monitor->state, limit_us);
-    return time_plus(time_max(from_us, monitor->excused_us), limit_us);
+    return time_plus(time_max(from_us, monitor->exempt_until_us), limit_us);
 }
 
 /* Reports O1 (downtime limit) once for an outage that has exceeded `max-downtime` by now_us. */
-static void judge_outage(struct monitor *monitor, int64_t now_us) {
+static void check_outage(struct monitor *monitor, int64_t now_us) {
     const int64_t limit_us = monitor->header.max_downtime_us;
     const struct availability now = state_availability(&monitor->state, now_us);
-    struct outage outage = now.last_down;
+    struct outage outage = now.last_outage;
     int64_t deadline_us = outage_deadline_us(monitor, &now);
 
     const struct summary_source *source = summary_source_of(&monitor->state);
@@ -177,38 +180,39 @@ static void judge_outage(struct monitor *monitor, int64_t now_us) {
     monitor->reported_outage_us = outage.from_us;
     if (now.failovers.leader == NODE_NONE && source->longest_outage == NULL) {
         violations_add_overdue(
-            &monitor->found, deadline_us, PROPERTY_O1, "no first leader was elected within %s",
+            &monitor->found, deadline_us, PROPERTY_DOWNTIME_LIMIT,
+            "no first leader was elected within %s",
             short_time(state_first_leader_due_us(&monitor->state, limit_us)).data);
         return;
     }
 
     struct text text =
-        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_O1,
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_DOWNTIME_LIMIT,
                                "the cluster was down for more than %s", short_time(limit_us).data);
     outage_describe(&outage, &text);
 }
 
-int64_t judge_common_open_us(const struct monitor *monitor, int64_t asked_us) {
+int64_t common_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     /* The state cannot be asked about a time before its last event (state.now_us). */
     const struct availability now =
-        state_availability(&monitor->state, time_max(asked_us, monitor->state.now_us));
+        state_availability(&monitor->state, time_max(planned_end_us, monitor->state.now_us));
     const int64_t outage_us = outage_deadline_us(monitor, &now);
-    const bool open = outage_us != TIME_NEVER && now.last_down.from_us <= asked_us;
-    return open ? outage_us : TIME_PAST;
+    const bool is_pending = outage_us != TIME_NEVER && now.last_outage.from_us <= planned_end_us;
+    return is_pending ? outage_us : TIME_PAST;
 }
 
 /* ---- the hooks ---- */
 
-void judge_common_before(struct monitor *monitor, const struct event *event) {
+void common_checker_before(struct monitor *monitor, const struct event *event) {
     /* A message that arrived and was then ignored has a DELIVER and a DROP; it ends only once. */
-    const bool lost = event->kind == EVENT_DROP && !drop_table[event->reason].arrived;
+    const bool lost = event->kind == EVENT_DROP && !drop_table[event->drop_reason].arrived;
     if (event->kind == EVENT_SEND)
-        judge_send(monitor, event);
+        check_send(monitor, event);
     if (event->kind == EVENT_DELIVER || lost)
-        judge_arrival(monitor, event, !lost);
+        check_arrival(monitor, event, !lost);
 }
 
-void judge_common_time(struct monitor *monitor, int64_t now_us) {
+void common_checker_time(struct monitor *monitor, int64_t now_us) {
     if (monitor->header.max_downtime_us != 0 && state_is_ready(&monitor->state))
-        judge_outage(monitor, now_us);
+        check_outage(monitor, now_us);
 }

@@ -17,73 +17,74 @@
 #include "core/trace/state.h"
 
 static void election_before(struct monitor *monitor, const struct event *event) {
-    if (!monitor_is_comment(event))
-        judge_safety_event(&monitor->safety, event, &monitor->found);
+    if (!monitor_is_annotation(event))
+        safety_checker_event(&monitor->safety, event, &monitor->found);
 }
 
 static void election_after(struct monitor *monitor, const struct event *event) {
     /* Most events are messages.  While the liveness judge is idle, they cannot concern it. */
-    const bool message =
+    const bool is_message =
         event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
-    const bool idle = message && event->t_us < monitor->liveness.idle_until_us;
-    if (monitor->liveness.judged && !idle && !monitor_is_comment(event))
-        judge_liveness_event(monitor, event);
+    const bool idle = is_message && event->t_us < monitor->liveness.idle_until_us;
+    if (monitor->liveness.is_enabled && !idle && !monitor_is_annotation(event))
+        liveness_checker_event(monitor, event);
 }
 
 /* Up to idle_until_us, none of the liveness judge's deadlines can have passed. */
 static void election_time(struct monitor *monitor, int64_t now_us) {
     (void)now_us;
-    if (monitor->liveness.judged &&
+    if (monitor->liveness.is_enabled &&
         violations_is_overdue(&monitor->found, monitor->liveness.idle_until_us))
-        judge_liveness_time(monitor);
+        liveness_checker_time(monitor);
 }
 
 static struct timed_failure election_span(const struct monitor *monitor,
                                           const struct event *violation) {
-    if (violation->property != PROPERTY_L1)
+    if (violation->property != PROPERTY_RECOVERY)
         return TIMED_FAILURE_CERTAIN;
-    return judge_busy_missed(monitor->liveness.bound_us, event_violated_us(violation),
-                             OVERDUE_OUTAGE);
+    return timed_failure_from_limit(monitor->liveness.bound_us, event_violated_us(violation),
+                                    OVERDUE_OUTAGE);
 }
 
-/* Returns the deadline of L1 (recovery) if its time had begun by asked_us, so that a run that
+/* Returns the deadline of L1 (recovery) if its time had begun by planned_end_us, so that a run that
  * was to end then can wait for it.  Otherwise returns TIME_PAST. */
-static int64_t election_open_us(const struct monitor *monitor, int64_t asked_us) {
-    const struct judge_liveness *liveness = &monitor->liveness;
+static int64_t election_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
+    const struct liveness_checker *liveness = &monitor->liveness;
     const bool was_running = liveness->deadline_us != TIME_NEVER &&
-                             liveness->deadline_us - liveness->bound_us <= asked_us;
+                             liveness->deadline_us - liveness->bound_us <= planned_end_us;
     return was_running ? liveness->deadline_us : TIME_PAST;
 }
 
 /* Lists the properties of the built-in election that could not be judged by now_us.  Those of
  * liveness need a quorum and sound timers.  L1 (recovery) is also unjudged if nobody leads and
  * the faults that last have set it no deadline. */
-static struct unjudged election_unjudged(const struct monitor *monitor, int64_t now_us) {
+static struct unchecked election_unchecked(const struct monitor *monitor, int64_t now_us) {
     const struct state *state = &monitor->state;
-    const struct judge_liveness *liveness = &monitor->liveness;
+    const struct liveness_checker *liveness = &monitor->liveness;
 
     /* An agreed leader has met its deadline, and a violation has missed one. */
     const bool had_deadline = liveness->deadline_us != TIME_NEVER ||
-                              liveness->agreed != NODE_NONE || state->broken[PROPERTY_L1] > 0;
+                              liveness->agreed_leader != NODE_NONE ||
+                              state->violation_counts[PROPERTY_RECOVERY] > 0;
 
-    struct unjudged out = { .own = NULL };
-    if (!liveness->judged) {
-        out.why[PROPERTY_L1] =
-            state->elect.policy == QUORUM_NONE ? UNJUDGED_QUORUM : UNJUDGED_TIMERS;
-        out.why[PROPERTY_L3] = out.why[PROPERTY_L1];
-        out.why[PROPERTY_L2] = out.why[PROPERTY_L3];
+    struct unchecked out = { .custom = NULL };
+    if (!liveness->is_enabled) {
+        out.reason[PROPERTY_RECOVERY] =
+            state->elect.policy == QUORUM_NONE ? UNCHECKED_NO_QUORUM : UNCHECKED_TIMERS;
+        out.reason[PROPERTY_STABILITY] = out.reason[PROPERTY_RECOVERY];
+        out.reason[PROPERTY_FIRST_ELECTION] = out.reason[PROPERTY_STABILITY];
     } else if (!had_deadline && set_is_empty(state_availability(state, now_us).leaders)) {
-        out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
+        out.reason[PROPERTY_RECOVERY] = UNCHECKED_PERSISTENT_FAULT;
     }
 
     return out;
 }
 
-const struct subject_judge election_judge = {
+const struct subject_checker election_checker_ops = {
     .before = election_before,
     .after = election_after,
     .time = election_time,
     .span = election_span,
-    .open_us = election_open_us,
-    .unjudged = election_unjudged,
+    .pending_until_us = election_pending_until_us,
+    .unchecked = election_unchecked,
 };

@@ -7,32 +7,32 @@
 #include "core/checker/monitor.h"
 #include "core/trace/header.h"
 
-bool hint_at_misnamed_role(const struct monitor *monitor, struct text *out) {
-    if (monitor->state.elections > 0 || monitor->programs.misnamed[0] == '\0')
+bool hint_misnamed_role(const struct monitor *monitor, struct text *out) {
+    if (monitor->state.elections > 0 || monitor->programs.misnamed_role[0] == '\0')
         return false;
     text_addf(out, "a node's role is \"%s\": only the role \"leader\" counts as leading",
-              monitor->programs.misnamed);
+              monitor->programs.misnamed_role);
     return true;
 }
 
-bool hint_at_voters(const struct monitor *monitor, struct text *out) {
-    const struct node_set idle =
-        set_minus(monitor->programs.bystanders, monitor->programs.contenders);
-    if (set_is_empty(idle))
+bool hint_non_voters(const struct monitor *monitor, struct text *out) {
+    const struct node_set never_candidates =
+        set_minus(monitor->programs.suspected_non_voters, monitor->programs.past_candidates);
+    if (set_is_empty(never_candidates))
         return false;
 
     text_addf(
         out,
         "%s never ran for leader; if not every node votes, say which do: --set voters=NODES, or "
         "the role \"learner\"",
-        short_names(idle).data);
+        short_names(never_candidates).data);
     return true;
 }
 
 /* If two leaders were cut off from each other in an election without a quorum, says that this is
  * to be expected.  Returns whether it wrote a hint. */
-static bool hint_at_overlap(const struct monitor *monitor, struct text *out) {
-    if (!monitor->programs.overlapped_apart || !monitor->programs.elects_without_majority)
+static bool hint_overlap(const struct monitor *monitor, struct text *out) {
+    if (!monitor->programs.overlap_was_partitioned || !monitor->programs.elects_without_majority)
         return false;
 
     text_add(out, "an election without a quorum has two leaders while they cannot reach each "
@@ -42,41 +42,43 @@ static bool hint_at_overlap(const struct monitor *monitor, struct text *out) {
 
 /* Names a failure to recover while some links were cut, and what is usually done against it
  * (Ongaro's thesis, sections 6.2 and 9.6).  Returns whether it wrote a hint. */
-static bool hint_at_partition(const struct monitor *monitor, struct text *out) {
-    if (monitor->programs.stuck == STUCK_ONE_WAY)
+static bool hint_partition(const struct monitor *monitor, struct text *out) {
+    if (monitor->programs.stuck_partition == STUCK_ONE_WAY)
         text_add(out, "no progress under a one-way partition: see check-quorum");
-    if (monitor->programs.stuck == STUCK_PARTIAL)
+    if (monitor->programs.stuck_partition == STUCK_PARTIAL)
         text_add(out, "no progress under a partial partition: see check-quorum and pre-vote");
-    return monitor->programs.stuck != STUCK_NOT;
+    return monitor->programs.stuck_partition != STUCK_NONE;
 }
 
 bool hint_for_program(const struct monitor *monitor, struct text *out) {
     enum { TYPES_SHOWN = 4 };
-    if (hint_at_misnamed_role(monitor, out) ||
-        (monitor->state.elections > 0 && hint_at_partition(monitor, out)) ||
-        hint_at_voters(monitor, out) || hint_at_overlap(monitor, out))
+    if (hint_misnamed_role(monitor, out) ||
+        (monitor->state.elections > 0 && hint_partition(monitor, out)) ||
+        hint_non_voters(monitor, out) || hint_overlap(monitor, out))
         return true;
 
     const struct trace_verdict *verdict = &monitor->verdict;
     const char *type = monitor->header.programs.leader_sends;
-    const bool given = type[0] != '\0';
+    const bool has_option = type[0] != '\0';
 
     /* The way of showing a leader works if that type was sent, or, without the option, if some
      * node has told of its state.  Without any message there are no types to suggest. */
-    const bool works = given ? monitor_has_sent(monitor, type) : monitor->programs.reports;
-    if (works || verdict->type_count == 0 || !monitor->state.subject->speaks_node_protocol)
+    const bool can_detect_leader =
+        has_option ? monitor_has_sent(monitor, type) : monitor->programs.has_reports;
+    if (can_detect_leader || verdict->type_count == 0 ||
+        !monitor->state.subject->speaks_node_protocol)
         return false;
 
-    if (given)
+    if (has_option)
         text_addf(out, "nobody sends `%s`, but ", type);
     else
         text_add(out, "no node reports its role; a Maelstrom node needs --set leader-sends=");
 
     for (int i = 0; i < verdict->type_count && i <= TYPES_SHOWN; i++) {
-        text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].word : "...");
+        text_addf(out, "%s%s", i > 0 ? ", " : "", i < TYPES_SHOWN ? verdict->type[i].name : "...");
     }
 
-    if (given)
+    if (has_option)
         text_add(out, ": is `leader-sends` right?");
     return true;
 }

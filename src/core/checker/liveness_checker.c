@@ -17,9 +17,9 @@
  * L2 (start).  If all start together and nothing else happens, there is a lease within 2R + N*D.
  *
  * L3 (stability).  Revivals and crashes of followers neither depose the leader nor let its lease
- * lapse.  The leader that is held to this is called `steady`.  A crash can swallow one heartbeat,
- * so L3 is suspended (`unsettled`) until the next renewal if L < 2H+R, after a second crash within
- * L, and after any other fault.
+ * lapse.  The leader that is held to this is called `stable_leader`.  A crash can swallow one
+ * heartbeat, so L3 is suspended (`is_stability_suspended`) until the next renewal if L < 2H+R,
+ * after a second crash within L, and after any other fault.
  */
 #include "core/checker/liveness_checker.h"
 
@@ -42,22 +42,23 @@
 
 enum disturbance { ANY_DISTURBANCE, LEADER_CRASHED, LEADER_RESIGNED };
 
-void judge_liveness_init(struct monitor *monitor) {
+void liveness_checker_init(struct monitor *monitor) {
     const struct elect_config *elect = &monitor->header.elect;
     const struct timers *timers = &elect->timers;
-    const bool judged = monitor->header.subject->has_known_rules &&
-                        property_applies(PROPERTY_L1, monitor->header.subject, elect->policy) &&
-                        timers_broken(timers) == INEQUALITY_COUNT;
-    monitor->liveness = (struct judge_liveness){
-        .judged = judged,
-        .agreed = NODE_NONE,
-        .steady = NODE_NONE,
+    const bool is_enabled =
+        monitor->header.subject->has_known_rules &&
+        property_applies(PROPERTY_RECOVERY, monitor->header.subject, elect->policy) &&
+        timers_first_violation(timers) == INEQUALITY_COUNT;
+    monitor->liveness = (struct liveness_checker){
+        .is_enabled = is_enabled,
+        .agreed_leader = NODE_NONE,
+        .stable_leader = NODE_NONE,
         .deadline_us = TIME_NEVER,
         .recover_us = monitor->header.programs.recover_us,
         .leader_due_us = TIME_NEVER,
         .start_deadline_us =
-            judged ? 2 * timers->ring_us + elect->nodes * timers->stagger_us : TIME_NEVER,
-        .late_us = TIME_PAST,
+            is_enabled ? 2 * timers->ring_us + elect->nodes * timers->stagger_us : TIME_NEVER,
+        .drained_us = TIME_PAST,
         .crash_us = TIME_PAST,
     };
 }
@@ -65,11 +66,11 @@ void judge_liveness_init(struct monitor *monitor) {
 /* Returns the awake nodes of the group that has a quorum, or the empty set if no group has.  The
  * cuts must be clean, so that a node's neighbours are its whole group. */
 static struct node_set quorum_group(const struct state *state) {
-    const struct node_set awake = state_awake(state);
+    const struct node_set running = state_running(state);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (!set_has(awake, i))
+        if (!set_has(running, i))
             continue;
-        const struct node_set group = set_and(cuts_mutual(&state->cuts, i), awake);
+        const struct node_set group = set_intersect(cuts_mutual(&state->cuts, i), running);
         if (state_is_quorum(state, group))
             return group;
     }
@@ -82,28 +83,28 @@ static struct node_set quorum_group(const struct state *state) {
 static struct node_set followers_of(const struct state *state, uint8_t leader) {
     struct node_set followers = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (state_acknowledged(state, i, state->now_us) == leader)
+        if (state_accepted_leader(state, i, state->now_us) == leader)
             followers = set_with(followers, i);
     }
     return followers;
 }
 
 /* Is no link cut and no node paused?  Nodes may be dead. */
-static bool is_whole(const struct state *state) {
-    return !cuts_any(&state->cuts) && set_equal(state_awake(state), state_live(state));
+static bool is_intact(const struct state *state) {
+    return !cuts_any(&state->cuts) && set_equal(state_running(state), state_live(state));
 }
 
 /* Begins a new phase after a disturbance, and sets the deadline of L1 (recovery) if the phase is
  * one that is judged.  `cause` selects the bound: it is shorter after a leader's crash or
  * resignation. */
-static void begin_phase(struct judge_liveness *self, const struct state *state,
+static void begin_phase(struct liveness_checker *self, const struct state *state,
                         enum disturbance cause) {
     const struct timers *timers = &state->elect.timers;
     /* A half-connected ring holds its leader to leading only within one phase. */
-    if (self->half_connected)
-        self->steady = NODE_NONE;
-    self->half_connected = false;
-    self->agreed = NODE_NONE;
+    if (self->is_partial_partition)
+        self->stable_leader = NODE_NONE;
+    self->is_partial_partition = false;
+    self->agreed_leader = NODE_NONE;
     self->deadline_us = TIME_NEVER;
 
     /* No leader is owed while messages are delayed or lost, a clock is beyond rho, or no quorum
@@ -120,13 +121,13 @@ static void begin_phase(struct judge_liveness *self, const struct state *state,
     if (clean ? set_is_empty(quorum_group(state)) : !state_has_connected_quorum(state))
         return;
 
-    self->half_connected = !clean;
+    self->is_partial_partition = !clean;
     if (!clean)
-        self->bound_us = timers_half_connected_recovery_us(timers);
+        self->bound_us = timers_partial_partition_recovery_us(timers);
     else if (cause == LEADER_CRASHED)
         self->bound_us = timers_crash_recovery_us(timers);
     else if (cause == LEADER_RESIGNED)
-        self->bound_us = timers_hand_over_us(timers);
+        self->bound_us = timers_handover_us(timers);
     else
         self->bound_us = timers_recovery_us(timers);
 
@@ -135,44 +136,46 @@ static void begin_phase(struct judge_liveness *self, const struct state *state,
         const int changes = set_count(state->joining) + set_count(state->leaving);
         self->bound_us += changes * timers_membership_delay_us(timers);
         if (!set_is_empty(state->joining))
-            self->bound_us += timers_join_us(timers);
+            self->bound_us += timers_join_delay_us(timers);
     }
 
     /* Messages from before the fault ended may still be on their way. */
-    if (self->late_us > state->now_us)
-        self->bound_us += self->late_us - state->now_us;
+    if (self->drained_us > state->now_us)
+        self->bound_us += self->drained_us - state->now_us;
     self->bound_us = time_max(self->bound_us, self->recover_us);
     self->deadline_us = state->now_us + self->bound_us;
     if (self->recover_us > 0)
         self->leader_due_us = state->now_us + self->recover_us;
 }
 
-static int64_t next_limit_check_us(const struct judge_liveness *self) {
+static int64_t next_limit_check_us(const struct liveness_checker *self) {
     return self->deadline_us != TIME_NEVER ? self->leader_due_us : TIME_NEVER;
 }
 
 /* Checks `recover`.  A lease may date from before the fault, so it counts only until it expires. */
 static void check_recover_limit(struct monitor *monitor) {
-    struct judge_liveness *self = &monitor->liveness;
+    struct liveness_checker *self = &monitor->liveness;
     const struct state *state = &monitor->state;
 
     while (violations_is_overdue(&monitor->found, next_limit_check_us(self))) {
         const uint8_t leader = state_leader(state, self->leader_due_us);
-        if (set_has(self->half_connected ? state_awake(state) : quorum_group(state), leader)) {
-            self->leader_due_us = time_max(state->node[leader].lease_us, self->leader_due_us + 1);
+        if (set_has(self->is_partial_partition ? state_running(state) : quorum_group(state),
+                    leader)) {
+            self->leader_due_us =
+                time_max(state->node[leader].lease_until_us, self->leader_due_us + 1);
             continue;
         }
 
         self->bound_us = self->recover_us;
         self->deadline_us = TIME_NEVER;
-        violations_add_overdue(&monitor->found, self->leader_due_us, PROPERTY_L1,
+        violations_add_overdue(&monitor->found, self->leader_due_us, PROPERTY_RECOVERY,
                                "a quorum is connected, but has no leader within %s",
                                short_time(self->recover_us).data);
     }
 }
 
 /* A change of membership begins a phase, but is no fault: it does not restart `recover`. */
-static void begin_membership_phase(struct judge_liveness *self, const struct state *state) {
+static void begin_membership_phase(struct liveness_checker *self, const struct state *state) {
     const int64_t due_us = next_limit_check_us(self);
     begin_phase(self, state, ANY_DISTURBANCE);
     self->leader_due_us = time_min(self->leader_due_us, due_us);
@@ -180,36 +183,37 @@ static void begin_membership_phase(struct judge_liveness *self, const struct sta
 
 /* Begins a phase after a fault began or ended.  Running leases may date from before, so L3
  * (stability) is suspended until the leader has renewed its lease. */
-static void unsettle(struct judge_liveness *self, const struct state *state) {
-    self->steady = NODE_NONE;
-    self->unsettled = true;
+static void suspend_stability(struct liveness_checker *self, const struct state *state) {
+    self->stable_leader = NODE_NONE;
+    self->is_stability_suspended = true;
     begin_phase(self, state, ANY_DISTURBANCE);
 }
 
 /* Returns what is broken if the leader that had to keep leading has not: in a half-connected ring
  * L1 (recovery), elsewhere L3 (stability). */
-static enum property unsteady_property(const struct judge_liveness *self) {
-    return self->half_connected ? PROPERTY_L1 : PROPERTY_L3;
+static enum property lost_leader_property(const struct liveness_checker *self) {
+    return self->is_partial_partition ? PROPERTY_RECOVERY : PROPERTY_STABILITY;
 }
 
 /* Ends the text of such a violation, and sees to it that it is reported only once. */
-static void conclude_unsteady(struct judge_liveness *self, struct text *text) {
+static void finish_lost_leader_report(struct liveness_checker *self, struct text *text) {
     text_addf(text, " although %s",
-              self->half_connected
+              self->is_partial_partition
                   ? "nothing disturbed the ring and a quorum is connected both ways"
                   : "nothing but revivals and kills of followers disturbed the ring");
-    self->steady = NODE_NONE;
+    self->stable_leader = NODE_NONE;
 }
 
-/* Reports that an event has ended the steady leader's reign.  `what` follows the name of `node`. */
-static void report_unsteady(struct monitor *monitor, uint8_t node, const char *what) {
-    struct text text = violations_add(&monitor->found, unsteady_property(&monitor->liveness),
-                                      "%s%s", node_name(node), what);
-    conclude_unsteady(&monitor->liveness, &text);
+/* Reports that an event has ended the steady leader's reign.  `suffix` follows the name of `node`.
+ */
+static void report_lost_leader(struct monitor *monitor, uint8_t node, const char *suffix) {
+    struct text text = violations_add(&monitor->found, lost_leader_property(&monitor->liveness),
+                                      "%s%s", node_name(node), suffix);
+    finish_lost_leader_report(&monitor->liveness, &text);
 }
 
-void judge_liveness_time(struct monitor *monitor) {
-    struct judge_liveness *self = &monitor->liveness;
+void liveness_checker_time(struct monitor *monitor) {
+    struct liveness_checker *self = &monitor->liveness;
     struct violations *found = &monitor->found;
     check_recover_limit(monitor);
 
@@ -218,18 +222,18 @@ void judge_liveness_time(struct monitor *monitor) {
         const struct short_text bound = short_time(self->bound_us);
         /* A half-connected ring need not agree.  Whoever leads at the deadline must keep
          * leading. */
-        if (self->half_connected)
-            self->steady = state_leader(&monitor->state, deadline_us);
+        if (self->is_partial_partition)
+            self->stable_leader = state_leader(&monitor->state, deadline_us);
 
         self->deadline_us = TIME_NEVER;
-        if (!self->half_connected) {
+        if (!self->is_partial_partition) {
             violations_add_overdue(
-                found, deadline_us, PROPERTY_L1,
+                found, deadline_us, PROPERTY_RECOVERY,
                 "%s have had a quorum and no fault for %s, but do not agree on a leader",
                 short_set(quorum_group(&monitor->state)).data, bound.data);
-        } else if (self->steady == NODE_NONE) {
+        } else if (self->stable_leader == NODE_NONE) {
             violations_add_overdue(
-                found, deadline_us, PROPERTY_L1,
+                found, deadline_us, PROPERTY_RECOVERY,
                 "some nodes have had a quorum and no fault for %s and reach each other "
                 "both ways, but nobody leads",
                 bound.data);
@@ -237,26 +241,27 @@ void judge_liveness_time(struct monitor *monitor) {
     }
 
     if (violations_is_overdue(found, self->start_deadline_us)) {
-        violations_add_overdue(found, self->start_deadline_us, PROPERTY_L2,
+        violations_add_overdue(found, self->start_deadline_us, PROPERTY_FIRST_ELECTION,
                                "nobody leads %s after the common start",
                                short_time(self->start_deadline_us).data);
         self->start_deadline_us = TIME_NEVER;
     }
 
-    if (self->steady == NODE_NONE)
+    if (self->stable_leader == NODE_NONE)
         return;
 
-    const int64_t lease_us = monitor->state.node[self->steady].lease_us;
+    const int64_t lease_us = monitor->state.node[self->stable_leader].lease_until_us;
     if (violations_is_overdue(found, lease_us)) {
-        struct text text = violations_add_overdue(found, lease_us, unsteady_property(self),
-                                                  "%s's lease expired", node_name(self->steady));
-        conclude_unsteady(self, &text);
+        struct text text =
+            violations_add_overdue(found, lease_us, lost_leader_property(self),
+                                   "%s's lease expired", node_name(self->stable_leader));
+        finish_lost_leader_report(self, &text);
     }
 }
 
 /* Takes note of a scenario's command.  Any command but a note ends the undisturbed start that L2
  * (start) is about; one that changes links or clocks also begins a phase. */
-static void on_command(struct judge_liveness *self, const struct state *state,
+static void on_command(struct liveness_checker *self, const struct state *state,
                        const struct command *command) {
     const enum command_kind kind = command->kind;
     if (!command_disturbs(command))
@@ -269,82 +274,86 @@ static void on_command(struct judge_liveness *self, const struct state *state,
         return;
     /* If links had a fault until now, messages may yet arrive late: by the longest delay, by up
      * to four hops that `reorder` holds them back, and by their own hop. */
-    if (self->faulty)
-        self->late_us = state->now_us + self->slowest_us + 5 * state->elect.timers.hop_us;
+    if (self->has_link_faults)
+        self->drained_us = state->now_us + self->max_delay_us + 5 * state->elect.timers.hop_us;
     if (kind == COMMAND_DELAY)
-        self->slowest_us = time_max(self->slowest_us, command->delay_us);
+        self->max_delay_us = time_max(self->max_delay_us, command->delay_us);
 
-    self->faulty = state->link_faults != 0;
-    unsettle(self, state);
+    self->has_link_faults = state->link_faults != 0;
+    suspend_stability(self, state);
 }
 
 /* Begins a phase after `node` has crashed, and decides whether the steady leader must still keep
  * leading. */
-static void on_stop(struct judge_liveness *self, const struct state *state, uint8_t node) {
+static void on_stop(struct liveness_checker *self, const struct state *state, uint8_t node) {
     const struct timers *timers = &state->elect.timers;
     /* A node takes the heartbeat it was to forward with it.  The default lease outlasts the loss
-     * of one heartbeat (timers_outlast_a_loss(): L >= 2H+R), but not of two within L. */
-    const bool second =
+     * of one heartbeat (timers_tolerate_lost_heartbeat(): L >= 2H+R), but not of two within L. */
+    const bool is_second_crash =
         self->crash_us != TIME_PAST && state->now_us - self->crash_us < timers->lease_us;
-    if (second || !timers_outlast_a_loss(timers))
-        self->unsettled = true;
+    if (is_second_crash || !timers_tolerate_lost_heartbeat(timers))
+        self->is_stability_suspended = true;
 
     self->crash_us = state->now_us;
 
     /* A revived node is live but waits for P, so only followers can renew the lease. */
-    const struct node_set voters = set_and(followers_of(state, self->steady), state_awake(state));
-    if (self->steady == node || self->unsettled || !state_is_quorum(state, voters))
-        self->steady = NODE_NONE;
-    begin_phase(self, state, self->agreed == node ? LEADER_CRASHED : ANY_DISTURBANCE);
+    const struct node_set voters =
+        set_intersect(followers_of(state, self->stable_leader), state_running(state));
+    if (self->stable_leader == node || self->is_stability_suspended ||
+        !state_is_quorum(state, voters))
+        self->stable_leader = NODE_NONE;
+    begin_phase(self, state, self->agreed_leader == node ? LEADER_CRASHED : ANY_DISTURBANCE);
 }
 
 /* Takes note of a lease that was granted or renewed.  It meets L2 (start), may end the
  * suspension of L3 (stability), and is a violation if another node had to keep leading. */
 static void on_lease(struct monitor *monitor, const struct event *event) {
-    struct judge_liveness *self = &monitor->liveness;
+    struct liveness_checker *self = &monitor->liveness;
     self->start_deadline_us = TIME_NEVER;
     /* Only a lease of the agreed leader ends the suspension, and only once no delayed message is
      * left. */
-    if (self->unsettled && self->agreed == event->node && event->t_us >= self->late_us) {
+    if (self->is_stability_suspended && self->agreed_leader == event->node &&
+        event->t_us >= self->drained_us) {
         /* A heartbeat that took no longer than one round shows that the ring works again.  A
          * lease counts from the sending of its heartbeat, so L - R of it is then left, give or
          * take the drift of the leader's clock (slack_us). */
         const struct timers *timers = &monitor->state.elect.timers;
         /* slack_us is twice L * rho, rounded up; the million of ppm is divided out in two steps. */
         const int64_t slack_us = 2 * (timers->lease_us / 1000 * timers->drift_ppm / 1000 + 1);
-        self->unsettled =
+        self->is_stability_suspended =
             event->lease_until_us - event->t_us < timers->lease_us - timers->ring_us - slack_us;
-        if (!self->unsettled && is_whole(&monitor->state))
-            self->steady = self->agreed;
+        if (!self->is_stability_suspended && is_intact(&monitor->state))
+            self->stable_leader = self->agreed_leader;
     }
 
-    if (self->steady != NODE_NONE && self->steady != event->node)
-        report_unsteady(monitor, event->node,
-                        text_temp(" leads instead of %s", node_name(self->steady)));
+    if (self->stable_leader != NODE_NONE && self->stable_leader != event->node)
+        report_lost_leader(monitor, event->node,
+                           text_temp(" leads instead of %s", node_name(self->stable_leader)));
 }
 
 /* Begins a phase after `leader` has resigned.  The short bound of a hand-over applies only if
  * there is another node and every live node gets the resignation at once; otherwise it counts as
  * a fault. */
-static void on_resign(struct judge_liveness *self, const struct state *state, uint8_t leader) {
+static void on_resign(struct liveness_checker *self, const struct state *state, uint8_t leader) {
     const struct node_set live = state_live(state);
     const struct node_set unaware =
         set_minus(set_without(live, leader), followers_of(state, leader));
 
     /* A node that has had late answers waits longer than TH before it skips a dead one. */
-    const bool may_skip_late = self->late_us != TIME_PAST && set_count(live) < state->elect.nodes;
-    if (self->unsettled || may_skip_late || set_count(live) < 2 || !set_is_empty(unaware) ||
-        !is_whole(state)) {
-        unsettle(self, state);
+    const bool may_skip_late =
+        self->drained_us != TIME_PAST && set_count(live) < state->elect.nodes;
+    if (self->is_stability_suspended || may_skip_late || set_count(live) < 2 ||
+        !set_is_empty(unaware) || !is_intact(state)) {
+        suspend_stability(self, state);
         return;
     }
 
-    self->steady = NODE_NONE;
+    self->stable_leader = NODE_NONE;
     begin_phase(self, state, LEADER_RESIGNED);
 }
 
-void judge_liveness_event(struct monitor *monitor, const struct event *event) {
-    struct judge_liveness *self = &monitor->liveness;
+void liveness_checker_event(struct monitor *monitor, const struct event *event) {
+    struct liveness_checker *self = &monitor->liveness;
     const struct state *state = &monitor->state;
     switch (event->kind) {
     case EVENT_COMMAND:
@@ -358,17 +367,18 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
         break;
     case EVENT_PAUSE:
     case EVENT_RESUME:
-        self->late_us = time_max(self->late_us, event->t_us); /* its messages wait meanwhile */
-        unsettle(self, state);
+        self->drained_us =
+            time_max(self->drained_us, event->t_us); /* its messages wait meanwhile */
+        suspend_stability(self, state);
         break;
     case EVENT_LEASE:
         on_lease(monitor, event);
         break;
     case EVENT_ROLE:
-        if (event->why == WHY_RESIGNED)
+        if (event->reason == REASON_RESIGNED)
             on_resign(self, state, event->node);
-        else if (event->node == self->steady && event->role == ROLE_FOLLOWER)
-            report_unsteady(monitor, event->node, " was deposed");
+        else if (event->node == self->stable_leader && event->role == ROLE_FOLLOWER)
+            report_lost_leader(monitor, event->node, " was deposed");
         break;
     case EVENT_MEMBERSHIP:
         if (state->elect.policy != QUORUM_ACTIVE)
@@ -376,8 +386,8 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
         /* The leader could not renew while a removal that restores its quorum was queued, so the
          * rest of its lease proves nothing.  That does not apply if the leader is still steady,
          * nor to an event at the very time of a crash, which on_stop() has judged. */
-        if (self->steady == NODE_NONE && state->now_us != self->crash_us)
-            self->unsettled = true;
+        if (self->stable_leader == NODE_NONE && state->now_us != self->crash_us)
+            self->is_stability_suspended = true;
         begin_membership_phase(self, state);
         break;
     default:
@@ -386,7 +396,7 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
 
     /* L1 (recovery) is met once the group agrees on one of its nodes; then L3 (stability) applies.
      */
-    if (self->deadline_us != TIME_NEVER && !self->half_connected) {
+    if (self->deadline_us != TIME_NEVER && !self->is_partial_partition) {
         /* While agreement is awaited any message may bring it, so the monitor must skip none. */
         self->idle_until_us = TIME_PAST;
         if (set_is_empty(state->availability.leaders))
@@ -394,19 +404,20 @@ void judge_liveness_event(struct monitor *monitor, const struct event *event) {
 
         /* `leader` may be NODE_NONE, which is in no set. */
         const struct node_set group = quorum_group(state);
-        const uint8_t leader = state_agreed(state, group, state->now_us);
+        const uint8_t leader = state_agreed_leader(state, group, state->now_us);
         if (!set_has(group, leader))
             return;
 
-        self->agreed = leader;
+        self->agreed_leader = leader;
         self->deadline_us = TIME_NEVER;
-        if (!self->unsettled && is_whole(state))
-            self->steady = leader;
+        if (!self->is_stability_suspended && is_intact(state))
+            self->stable_leader = leader;
     }
 
     /* Until the next deadline, the monitor need not call this judge for messages or for time. */
-    const int64_t lease_us =
-        self->steady == NODE_NONE ? TIME_NEVER : state->node[self->steady].lease_us;
+    const int64_t lease_us = self->stable_leader == NODE_NONE
+                                 ? TIME_NEVER
+                                 : state->node[self->stable_leader].lease_until_us;
     const int64_t recovery_us = time_min(self->deadline_us, next_limit_check_us(self));
     self->idle_until_us = time_min(lease_us, time_min(recovery_us, self->start_deadline_us));
 }

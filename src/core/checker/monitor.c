@@ -32,9 +32,9 @@
 
 /* Returns the index of a program's message type in the verdict, or type_count if it is not
  * there. */
-static int find_type(const struct trace_verdict *verdict, const char *word) {
+static int find_type(const struct trace_verdict *verdict, const char *type) {
     int i = 0;
-    while (i < verdict->type_count && !text_equal(verdict->type[i].word, word))
+    while (i < verdict->type_count && !text_equal(verdict->type[i].name, type))
         i++;
     return i;
 }
@@ -51,35 +51,36 @@ static void put(struct event_sink *sink, const struct event *event) {
 }
 _Static_assert(offsetof(struct monitor, sink) == 0, "put() finds the monitor from its sink");
 
-void monitor_init(struct monitor *self, const struct trace_header *header, struct event_sink *to) {
+void monitor_init(struct monitor *self, const struct trace_header *header,
+                  struct event_sink *downstream) {
     /* The large arrays are not cleared: `test` does this for every seed.  Only the fields before
      * `state` are, and the channel's counters before its array `flying`.  The other parts are
      * set below or before they are used. */
     memset(self, 0, offsetof(struct monitor, state));
-    memset(&self->channel, 0, offsetof(struct judge_channel, flying));
+    memset(&self->channel, 0, offsetof(struct channel_checker, in_flight));
     self->sink.put = put;
-    self->to = to;
+    self->downstream = downstream;
 
-    self->judged = UINT32_MAX;
+    self->checked_properties = UINT32_MAX;
     self->header = *header;
     self->reported_outage_us = TIME_PAST;
     state_init(&self->state, header);
-    judge_safety_init(&self->safety, header);
-    judge_liveness_init(self);
-    judge_programs_init(self);
-    judge_stability_init(self);
+    safety_checker_init(&self->safety, header);
+    liveness_checker_init(self);
+    program_checker_init(self);
+    stability_checker_init(self);
 
-    const struct subject_judge *judges = subject_judge_of(self->state.subject);
-    if (judges->begin != NULL)
-        judges->begin(self);
+    const struct subject_checker *checker = subject_checker_of(self->state.subject);
+    if (checker->begin != NULL)
+        checker->begin(self);
 }
 
-bool monitor_fails(const struct monitor *self, const struct event *violation) {
+bool monitor_violation_fails_run(const struct monitor *self, const struct event *violation) {
     const bool depends_on_load = property_is_liveness((enum property)violation->property) &&
                                  self->header.engine == ENGINE_THREADS &&
                                  self->state.subject->has_known_rules;
     const bool has_limit =
-        violation->property == PROPERTY_L1 && self->header.programs.recover_us > 0;
+        violation->property == PROPERTY_RECOVERY && self->header.programs.recover_us > 0;
     return !violation->expected && (!depends_on_load || has_limit || self->strict_liveness);
 }
 
@@ -89,29 +90,29 @@ bool monitor_fails(const struct monitor *self, const struct event *violation) {
 static int main_failure_rank(const struct event *event) {
     if (event->kind != EVENT_VIOLATION)
         return 1;
-    if (event->property == PROPERTY_N1)
+    if (event->property == PROPERTY_NODE_PROTOCOL)
         return 4;
     if ((property_info(event->property)->traits & GUARDS_DATA) != 0)
         return 3;
 
-    const bool is_late =
-        event->property == PROPERTY_O1 || property_is_liveness((enum property)event->property);
+    const bool is_late = event->property == PROPERTY_DOWNTIME_LIMIT ||
+                         property_is_liveness((enum property)event->property);
     return is_late ? 1 : 2;
 }
 
 /* Sets the exit code of a run in which something has failed, and its main failure.  If a busy
  * machine can explain all failures the run is inconclusive, unless a signal has ended it. */
-static void weigh_failures(struct monitor *self) {
+static void update_exit_code(struct monitor *self) {
     struct trace_verdict *verdict = &self->verdict;
-    self->is_in_doubt = !judge_busy_main_failure(self, &self->main_failure);
-    if (!self->is_in_doubt)
+    self->is_failure_uncertain = !busy_checker_main_failure(self, &self->main_failure);
+    if (!self->is_failure_uncertain)
         verdict->exit = EXIT_VIOLATED;
-    else if (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_VIOLATED)
+    else if (verdict->exit == EXIT_PASS || verdict->exit == EXIT_VIOLATED)
         verdict->exit = EXIT_INCONCLUSIVE;
 }
 
 /* Fails the run for this event. */
-static void fail(struct monitor *self, const struct event *event) {
+static void record_failure(struct monitor *self, const struct event *event) {
     const bool is_violation = event->kind == EVENT_VIOLATION;
     const struct main_failure failure = {
         .rank = main_failure_rank(event),
@@ -119,11 +120,11 @@ static void fail(struct monitor *self, const struct event *event) {
         .property = event->property,
         .line = is_violation ? 0 : event->scenario_line,
         .node = self->has_error ? self->error_node : NODE_NONE,
-        .has_ended = self->error_ended,
+        .has_exited = self->error_is_exit,
     };
 
-    judge_busy_fail(self, event, &failure);
-    weigh_failures(self);
+    busy_checker_add_failure(self, event, &failure);
+    update_exit_code(self);
 }
 
 /* Adds a program's message, an expectation or a violation to the verdict.  A failed expectation or
@@ -135,7 +136,7 @@ static void count_by_kind(struct monitor *self, const struct event *event) {
         if (i == TYPES_MAX)
             i--; /* the last entry counts all further types */
         if (i == verdict->type_count) {
-            text_copy(verdict->type[i].word, EVENT_WORD_BYTES,
+            text_copy(verdict->type[i].name, EVENT_WORD_BYTES,
                       i + 1 < TYPES_MAX ? event->message_type : "...");
             verdict->type_count++;
         }
@@ -143,36 +144,36 @@ static void count_by_kind(struct monitor *self, const struct event *event) {
         verdict->type[i].count++;
     } else if (event->kind == EVENT_EXPECT && event->met) {
         verdict->expectations_met++;
-    } else if (event->kind == EVENT_EXPECT && event->unplayed) {
+    } else if (event->kind == EVENT_EXPECT && event->is_unexecuted) {
         /* A fault that finds no node has tested nothing, and is no failure of the nodes. */
         verdict->expectations_failed++;
         verdict->commands_failed++;
-        if (verdict->exit == EXIT_HOLDS)
+        if (verdict->exit == EXIT_PASS)
             verdict->exit = EXIT_INCONCLUSIVE;
     } else if (event->kind == EVENT_EXPECT) {
         verdict->expectations_failed++;
-        fail(self, event);
+        record_failure(self, event);
     } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_WARNING)) {
-        struct text warning = text_in(self->warning, sizeof self->warning);
+        struct text warning = text_init(self->warning, sizeof self->warning);
         command_describe(&event->command, &warning);
     } else if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_GAVE_UP)) {
         text_copy(self->gave_up, sizeof self->gave_up, event->command.note);
         self->gave_up_us = event->t_us;
-    } else if (event->kind == EVENT_VIOLATION && monitor_fails(self, event)) {
+    } else if (event->kind == EVENT_VIOLATION && monitor_violation_fails_run(self, event)) {
         verdict->violations++;
-        fail(self, event);
+        record_failure(self, event);
     } else if (event->kind == EVENT_VIOLATION) {
         self->has_expected_violation |= event->expected;
     } else if (event->kind == EVENT_ERROR) {
         self->has_error = true;
         self->error_node = event->node;
         self->error_us = event->t_us;
-        self->error_ended = event->ended;
+        self->error_is_exit = event->has_exited;
     }
 }
 
 /* Adds an event to the verdict. */
-static inline void count(struct monitor *self, const struct event *event) {
+static inline void count_event(struct monitor *self, const struct event *event) {
     self->verdict.events++;
 
     /* A message of the built-in election has a kind; a program's has a word of its own instead. */
@@ -183,21 +184,21 @@ static inline void count(struct monitor *self, const struct event *event) {
 }
 
 /* Gives the event the next sequence number, counts it and hands it to the receiver. */
-static void pass_on(struct monitor *self, const struct event *event) {
+static void emit_event(struct monitor *self, const struct event *event) {
     struct event numbered = *event;
     numbered.seq = ++self->seq;
 
-    count(self, event);
-    if (self->to != NULL)
-        self->to->put(self->to, &numbered);
+    count_event(self, event);
+    if (self->downstream != NULL)
+        self->downstream->put(self->downstream, &numbered);
 }
 
 /* Makes an EVENT_VIOLATION, passes it on and folds it into the state.  `cause` is the sequence
  * number of the event that broke the property.  The violation is marked as expected if it is
- * `excused` or the scenario asks for it.  Time never falls in a trace, so one that is known only in
- * hindsight has the time of the last event, and says when it began. */
-static void pass_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
-                           bool excused) {
+ * `is_exempt` or the scenario asks for it.  Time never falls in a trace, so one that is known only
+ * in hindsight has the time of the last event, and says when it began. */
+static void emit_violation(struct monitor *self, const struct violation *violation, uint64_t cause,
+                           bool is_exempt) {
     struct event event;
     memset(&event, 0, sizeof event);
     event.kind = EVENT_VIOLATION;
@@ -205,117 +206,121 @@ static void pass_violation(struct monitor *self, const struct violation *violati
     event.t_us = time_max(violation->t_us, self->state.now_us);
     event.began_us = violation->t_us < event.t_us ? violation->t_us : 0;
     event.property = (uint8_t)violation->property;
-    event.expected = excused || (self->expected >> violation->property & 1u) != 0;
-    event.cause_seq = violation->is_by_time ? 0 : (uint32_t)cause;
+    event.expected = is_exempt || (self->expected_violations >> violation->property & 1u) != 0;
+    event.cause_seq = violation->is_deadline_miss ? 0 : (uint32_t)cause;
     memcpy(event.detail, violation->detail, sizeof event.detail);
-    pass_on(self, &event);
-    state_event(&self->state, &event);
+    emit_event(self, &event);
+    state_apply_event(&self->state, &event);
 }
 
 /* Passes on the violations in self->found, except those of properties that are not judged in
- * this run.  What is only ever found on request, as O1 (downtime limit) is, always applies. may_end
- * says that the cause is the exit of a program that is allowed to exit, which excuses N1
+ * this run.  What is only ever found on request, as O1 (downtime limit) is, always applies.
+ * may_exit says that the cause is the exit of a program that is allowed to exit, which excuses N1
  * (program). */
-static void pass_found(struct monitor *self, bool may_end) {
+static void emit_found_violations(struct monitor *self, bool may_exit) {
     const uint64_t cause = self->seq;
     for (int i = 0; i < self->found.count; i++) {
-        const struct violation *found = &self->found.v[i];
+        const struct violation *found = &self->found.items[i];
         const bool applies =
             property_is_on_request(found->property) ||
             property_applies(found->property, self->state.subject, self->state.elect.policy);
-        if (!applies || (self->judged >> found->property & 1u) == 0)
+        if (!applies || (self->checked_properties >> found->property & 1u) == 0)
             continue;
 
-        pass_violation(self, found, cause, may_end && found->property == PROPERTY_N1);
+        emit_violation(self, found, cause, may_exit && found->property == PROPERTY_NODE_PROTOCOL);
     }
 }
 
 /* Folds the event into the state, and leaves what it breaks in self->found. */
-static inline void judge(struct monitor *self, const struct event *event) {
-    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+static inline void check_event(struct monitor *self, const struct event *event) {
+    const struct subject_checker *checker = subject_checker_of(self->state.subject);
     self->found.count = 0;
     self->found.t_us = event->t_us;
 
-    if (judges->before != NULL)
-        judges->before(self, event);
-    judge_common_before(self, event);
+    if (checker->before != NULL)
+        checker->before(self, event);
+    common_checker_before(self, event);
 
-    state_event(&self->state, event);
-    if (judges->after != NULL)
-        judges->after(self, event);
+    state_apply_event(&self->state, event);
+    if (checker->after != NULL)
+        checker->after(self, event);
 
     for (int i = 0; i < PROPERTY_TABLES; i++) {
-        const struct property_info *own = self->state.subject->own_properties[i];
-        for (; own != NULL && own->name != NULL; own++)
-            own->check(self, event, property_by_name(own->name));
+        const struct property_info *extra = self->state.subject->custom_properties[i];
+        for (; extra != NULL && extra->name != NULL; extra++)
+            extra->check(self, event, property_by_name(extra->name));
     }
 
     self->verdict.elections = self->state.elections;
-    if (self->header.engine == ENGINE_THREADS && judge_busy_event(self, event))
-        weigh_failures(self);
+    if (self->header.engine == ENGINE_THREADS && busy_checker_event(self, event))
+        update_exit_code(self);
 }
 
 /* Leaves the deadlines that were missed by now_us in self->found. */
-static inline void judge_time(struct monitor *self, int64_t now_us) {
-    const struct subject_judge *judges = subject_judge_of(self->state.subject);
+static inline void check_deadlines(struct monitor *self, int64_t now_us) {
+    const struct subject_checker *checker = subject_checker_of(self->state.subject);
     self->found.count = 0;
     self->found.t_us = now_us;
     self->found.due_us = TIME_NEVER;
 
-    if (judges->time != NULL)
-        judges->time(self, now_us);
-    judge_common_time(self, now_us);
+    if (checker->time != NULL)
+        checker->time(self, now_us);
+    common_checker_time(self, now_us);
 }
 
 void monitor_event(struct monitor *self, const struct event *event) {
-    judge_time(self, event->t_us);
+    check_deadlines(self, event->t_us);
     if (self->found.count > 0)
-        pass_found(self, false);
+        emit_found_violations(self, false);
 
-    pass_on(self, event);
-    judge(self, event);
+    emit_event(self, event);
+    check_event(self, event);
     if (self->found.count == 0)
         return;
 
-    const struct node_set may_end = set_or(self->may_end, self->damaged);
-    pass_found(self, event->kind == EVENT_ERROR && event->ended && set_has(may_end, event->node));
+    const struct node_set may_exit = set_union(self->may_exit, self->damaged);
+    emit_found_violations(self, event->kind == EVENT_ERROR && event->has_exited &&
+                                    set_has(may_exit, event->node));
 }
 
-int64_t monitor_time(struct monitor *self, int64_t now_us) {
-    judge_time(self, now_us);
+int64_t monitor_check_deadlines(struct monitor *self, int64_t now_us) {
+    check_deadlines(self, now_us);
     if (self->found.count > 0)
-        pass_found(self, false);
+        emit_found_violations(self, false);
     return self->found.due_us;
 }
 
-void monitor_violation(struct monitor *self, const struct violation *violation) {
-    pass_violation(self, violation, self->seq, false);
+void monitor_add_violation(struct monitor *self, const struct violation *violation) {
+    emit_violation(self, violation, self->seq, false);
 }
 
 void monitor_replay(struct monitor *self, const struct event *event) {
     self->seq = event->seq;
-    count(self, event);
-    judge_time(self, event->t_us);
-    judge(self, event);
+    count_event(self, event);
+    check_deadlines(self, event->t_us);
+    check_event(self, event);
 }
 
 /* ---- at the end of a run ---- */
 
-int64_t monitor_open_us(const struct monitor *self, int64_t asked_us) {
-    const struct subject_judge *judges = subject_judge_of(self->state.subject);
-    const int64_t open_us = judges->open_us != NULL ? judges->open_us(self, asked_us) : TIME_PAST;
-    return time_max(time_max(open_us, judge_common_open_us(self, asked_us)),
-                    judge_busy_open_us(self, asked_us));
+int64_t monitor_pending_until_us(const struct monitor *self, int64_t planned_end_us) {
+    const struct subject_checker *checker = subject_checker_of(self->state.subject);
+    const int64_t pending_until_us = checker->pending_until_us != NULL
+                                         ? checker->pending_until_us(self, planned_end_us)
+                                         : TIME_PAST;
+    return time_max(
+        time_max(pending_until_us, common_checker_pending_until_us(self, planned_end_us)),
+        busy_checker_pending_until_us(self, planned_end_us));
 }
 
 bool monitor_hint(const struct monitor *self, struct text *out) {
-    const struct subject_judge *judges = subject_judge_of(self->state.subject);
-    return judges->hint != NULL && judges->hint(self, out);
+    const struct subject_checker *checker = subject_checker_of(self->state.subject);
+    return checker->hint != NULL && checker->hint(self, out);
 }
 
-struct unjudged monitor_unjudged(const struct monitor *self, int64_t now_us) {
-    const struct subject_judge *judges = subject_judge_of(self->state.subject);
-    if (judges->unjudged == NULL)
-        return (struct unjudged){ .own = NULL };
-    return judges->unjudged(self, now_us);
+struct unchecked monitor_unchecked(const struct monitor *self, int64_t now_us) {
+    const struct subject_checker *checker = subject_checker_of(self->state.subject);
+    if (checker->unchecked == NULL)
+        return (struct unchecked){ .custom = NULL };
+    return checker->unchecked(self, now_us);
 }

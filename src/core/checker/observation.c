@@ -12,8 +12,8 @@
 
 /* Could a node take over?  One that reports no term may not need a majority for that. */
 static bool has_successor(const struct state *state) {
-    const struct node_set standbys =
-        set_minus(set_and(state_awake(state), state_electable(state)), state_claimants(state));
+    const struct node_set standbys = set_minus(
+        set_intersect(state_running(state), state_electable(state)), state_claimants(state));
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(standbys, node) && state->node[node].term == TERM_NONE)
             return true;
@@ -36,10 +36,10 @@ static bool is_fault_unnoticed(const struct state *state) {
     if (state->subject->is_polled)
         return false;
 
-    const struct node_set awake = state_awake(state);
+    const struct node_set running = state_running(state);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const uint8_t leader = state_acknowledged(state, node, state->now_us);
-        if (set_has(awake, node) && leader != NODE_NONE &&
+        const uint8_t leader = state_accepted_leader(state, node, state->now_us);
+        if (set_has(running, node) && leader != NODE_NONE &&
             !set_has(state_component(state, node), leader))
             return true;
     }
@@ -54,7 +54,7 @@ void observation_event(struct observation *self, const struct state *state,
         const int64_t length_us = command_is_fault(&event->command) ? 2 * timeout_us : timeout_us;
         self->minimum_us = time_max(self->minimum_us, time_plus(event->t_us, length_us));
         self->until_us = time_max(self->until_us, self->minimum_us);
-        self->deadline_us = time_plus(event->t_us, state->patience_us);
+        self->deadline_us = time_plus(event->t_us, state->wait_timeout_us);
     }
 
     /* Most events are messages, which change no role. */

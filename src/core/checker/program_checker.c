@@ -47,17 +47,17 @@
 /* A leader may learn that it leads from its own timer, or may have to ask another node first. */
 #define GRACE_MIN_US US_PER_S
 /* All lines of one answer are read within this time. */
-#define ANSWER_US (25 * US_PER_MS)
+#define RESPONSE_US (25 * US_PER_MS)
 /* A run is extended by at most this much to wait for a message. */
 #define WAIT_MAX_US (10 * US_PER_S)
 /* A poll may read a role and a term at different moments, or a term that is not yet on the disk.
  * Its report is confirmed when it has stood for this long, which takes two more polls. */
 #define CONFIRM_US (500 * US_PER_MS)
 
-void judge_programs_init(struct monitor *monitor) {
+void program_checker_init(struct monitor *monitor) {
     const struct elect_config *elect = &monitor->header.elect;
-    struct judge_programs *self = &monitor->programs;
-    *self = (struct judge_programs){ .late_us = TIME_NEVER };
+    struct program_checker *self = &monitor->programs;
+    *self = (struct program_checker){ .reported_leaderless_us = TIME_NEVER };
     if (monitor->header.programs.overlap_us > 0)
         self->overlap_us = monitor->header.programs.overlap_us;
     else
@@ -65,11 +65,11 @@ void judge_programs_init(struct monitor *monitor) {
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         self->node[i].term = TERM_NONE;
-        self->node[i].kept_term = TERM_NONE;
+        self->node[i].min_term = TERM_NONE;
         self->node[i].confirm_us = TIME_NEVER;
         self->node[i].sent_us = TIME_PAST;
-        self->node[i].missed_us = TIME_PAST;
-        self->node[i].leads_us = TIME_NEVER;
+        self->node[i].last_loss_us = TIME_PAST;
+        self->node[i].leading_since_us = TIME_NEVER;
     }
 }
 
@@ -79,7 +79,7 @@ static bool applies(const struct monitor *monitor, enum property property) {
 
 /* Can an election be expected to succeed: is a majority of the voters awake and connected, and no
  * message delayed or lost? */
-static bool is_calm(const struct state *state) {
+static bool is_quiescent(const struct state *state) {
     return (state->link_faults & (1u << COMMAND_DELAY | 1u << COMMAND_LOSS)) == 0 &&
            set_is_empty(state->obstructed) && state_can_elect(state);
 }
@@ -88,43 +88,46 @@ static bool is_calm(const struct state *state) {
 
 /* Are the numbers that the nodes report durable terms of the election under test? */
 static bool has_durable_terms(const struct monitor *monitor) {
-    return !monitor->header.programs.lacks_durable_terms && !monitor->state.has_many_leaders &&
-           applies(monitor, PROPERTY_S3);
+    return !monitor->header.programs.has_volatile_terms && !monitor->state.has_many_leaders &&
+           applies(monitor, PROPERTY_VOTE_AND_TERM);
 }
 
 /* Notes for S6 (known leader) that a node leads a term: that refutes the claims about other nodes
  * in this term, but no earlier than now. */
-static void note_rival(struct judge_programs *self, uint8_t leader, uint32_t term, int64_t now_us) {
+static void refute_claims(struct program_checker *self, uint8_t leader, uint32_t term,
+                          int64_t now_us) {
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
-        if (claim->term != term || claim->rival != NODE_NONE)
+        if (claim->term != term || claim->other_leader != NODE_NONE)
             continue;
 
-        claim->rival = leader;
+        claim->other_leader = leader;
         claim->due_us = time_max(claim->due_us, now_us);
     }
 }
 
 /* Records that a node leads, and reports S1 (election safety) for each other node that has led the
  * same term. */
-static void judge_leader(struct monitor *monitor, uint8_t leader, uint32_t term) {
-    struct judged_program *node = &monitor->programs.node[leader];
+static void check_leader(struct monitor *monitor, uint8_t leader, uint32_t term) {
+    struct program_checker_node *node = &monitor->programs.node[leader];
     node->ever_led = true;
     if (term == TERM_NONE)
         return;
 
-    note_rival(&monitor->programs, leader, term, monitor->state.now_us);
+    refute_claims(&monitor->programs, leader, term, monitor->state.now_us);
 
-    const struct node_set rivals = judge_safety_lead(&monitor->safety, leader, term);
+    const struct node_set competitors =
+        safety_checker_record_leader(&monitor->safety, leader, term);
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
-        if (!set_has(rivals, i))
+        if (!set_has(competitors, i))
             continue;
 
         struct violations *found = &monitor->found;
-        struct text text = node->confirm_us < found->t_us
-                               ? violations_add_overdue(found, node->confirm_us, PROPERTY_S1, "%s",
-                                                        node_name(leader))
-                               : violations_add(found, PROPERTY_S1, "%s", node_name(leader));
+        struct text text =
+            node->confirm_us < found->t_us
+                ? violations_add_overdue(found, node->confirm_us, PROPERTY_ELECTION_SAFETY, "%s",
+                                         node_name(leader))
+                : violations_add(found, PROPERTY_ELECTION_SAFETY, "%s", node_name(leader));
         text_addf(&text, " leads in term %s, in which %s has led", short_term(term).data,
                   node_name(i));
     }
@@ -132,53 +135,52 @@ static void judge_leader(struct monitor *monitor, uint8_t leader, uint32_t term)
 
 /* Does the node's last report tell its present state?  A poll that meets a library which is
  * shutting down may get an empty status. */
-static bool is_answering(const struct state *state, uint8_t node) {
+static bool is_responsive(const struct state *state, uint8_t node) {
     return !state->subject->is_polled ||
-           (set_has(set_minus(state_awake(state), state->partly_down), node) &&
+           (set_has(set_minus(state_running(state), state->partly_down), node) &&
             state->node[node].stop_cause != STOP_SHUTDOWN &&
-            !role_is_unanswered(state->node[node].role_name));
+            !role_is_unresponsive(state->node[node].role_name));
 }
 
 /* Holds a polled node to its last report from now on. */
-static void confirm_report(struct monitor *monitor, uint8_t at) {
-    struct judged_program *node = &monitor->programs.node[at];
-    if (has_durable_terms(monitor) && is_answering(&monitor->state, at)) {
+static void confirm_report(struct monitor *monitor, uint8_t node_id) {
+    struct program_checker_node *node = &monitor->programs.node[node_id];
+    if (has_durable_terms(monitor) && is_responsive(&monitor->state, node_id)) {
         if (!node->has_disk_fault)
-            node->kept_term = node->term;
-        if (monitor->state.node[at].role == ROLE_LEADER)
-            judge_leader(monitor, at, node->term);
+            node->min_term = node->term;
+        if (monitor->state.node[node_id].role == ROLE_LEADER)
+            check_leader(monitor, node_id, node->term);
     }
 
     node->confirm_us = TIME_NEVER;
 }
 
-void judge_programs_lose_data(struct monitor *monitor, uint8_t at) {
-    struct judge_programs *self = &monitor->programs;
-    self->node[at].kept_term = TERM_NONE;
-    self->node[at].confirm_us = TIME_NEVER;
-    self->node[at].stored = false;
+void program_checker_on_data_loss(struct monitor *monitor, uint8_t node_id) {
+    struct program_checker *self = &monitor->programs;
+    self->node[node_id].min_term = TERM_NONE;
+    self->node[node_id].confirm_us = TIME_NEVER;
+    self->node[node_id].has_stored = false;
 
-    self->emptied = set_with(self->emptied, at);
-    if (!state_is_majority(&monitor->state, self->emptied))
+    self->lost_data = set_with(self->lost_data, node_id);
+    if (!state_is_majority(&monitor->state, self->lost_data))
         return;
 
     /* A majority may now elect anew in any term.  Only a leader that goes on keeps its own. */
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
-        if (i != at && monitor->state.node[i].role == ROLE_LEADER)
+        if (i != node_id && monitor->state.node[i].role == ROLE_LEADER)
             continue;
 
-        monitor->safety.node[i].led = (struct term_set){ 0 };
+        monitor->safety.node[i].led_terms = (struct term_set){ 0 };
         self->node[i].maybe_led_any |= self->node[i].ever_led;
     }
 }
 
 /* Is this word for a role probably meant as "leader", like "Leader", "leading" or "master"?
  * Only "leader" counts as leading, so the user gets a hint about such a word. */
-static bool may_mean_leader(const char *role) {
-    static const char *const beginnings[] = { "lead", "master", "primary", "coordinator",
-                                              "active" };
-    for (size_t i = 0; i < COUNT_OF(beginnings); i++) {
-        if (text_find(role, strlen(role), beginnings[i]) == 0)
+static bool looks_like_leader_role(const char *role) {
+    static const char *const prefixes[] = { "lead", "master", "primary", "coordinator", "active" };
+    for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
+        if (text_find(role, strlen(role), prefixes[i]) == 0)
             return true;
     }
 
@@ -186,11 +188,11 @@ static bool may_mean_leader(const char *role) {
 }
 
 /* Reports S3 (vote and term) for a node whose term has fallen to that of the event. */
-static void report_fall(struct monitor *monitor, const struct event *event) {
-    const struct judged_program *node = &monitor->programs.node[event->node];
-    struct text text = violations_add(&monitor->found, PROPERTY_S3, "%s fell from term %s to %s",
-                                      node_name(event->node), short_term(node->kept_term).data,
-                                      short_term(event->term).data);
+static void report_term_regression(struct monitor *monitor, const struct event *event) {
+    const struct program_checker_node *node = &monitor->programs.node[event->node];
+    struct text text = violations_add(
+        &monitor->found, PROPERTY_VOTE_AND_TERM, "%s fell from term %s to %s",
+        node_name(event->node), short_term(node->min_term).data, short_term(event->term).data);
     if (!node->restarted)
         return;
 
@@ -199,23 +201,23 @@ static void report_fall(struct monitor *monitor, const struct event *event) {
         text_add(&text, ", and had not lost its disk");
     else if (node->disk_failed)
         text_add(&text, ", and had stored nothing since its disk failed");
-    else if (node->stored)
+    else if (node->has_stored)
         text_add(&text, " and did not restore the term from what it had stored");
     else
         text_add(&text, " and had stored nothing");
 }
 
 /* Judges the term in a report of a role. */
-static void judge_term(struct monitor *monitor, const struct event *event) {
-    struct judged_program *node = &monitor->programs.node[event->node];
+static void check_term(struct monitor *monitor, const struct event *event) {
+    struct program_checker_node *node = &monitor->programs.node[event->node];
     const bool is_polled = monitor->state.subject->is_polled;
-    if (term_is_newer(node->kept_term, event->term)) {
-        report_fall(monitor, event);
-        node->kept_term = event->term;
+    if (term_is_newer(node->min_term, event->term)) {
+        report_term_regression(monitor, event);
+        node->min_term = event->term;
     }
 
     if (!is_polled)
-        node->kept_term = event->term;
+        node->min_term = event->term;
     else if (event->term != node->term || node->restarted || event->role == ROLE_LEADER)
         node->confirm_us = event->t_us + CONFIRM_US;
 
@@ -225,35 +227,35 @@ static void judge_term(struct monitor *monitor, const struct event *event) {
 }
 
 /* Judges a node's word that it leads, unless that awaits confirm_report(). */
-static void judge_lead(struct monitor *monitor, const struct event *event) {
+static void check_leader_report(struct monitor *monitor, const struct event *event) {
     if (!monitor->state.subject->is_polled)
-        judge_leader(monitor, event->node, event->term);
+        check_leader(monitor, event->node, event->term);
 }
 
 /* Judges a report of a role and a term. */
-static void judge_role(struct monitor *monitor, const struct event *event) {
-    struct judged_program *node = &monitor->programs.node[event->node];
+static void check_role(struct monitor *monitor, const struct event *event) {
+    struct program_checker_node *node = &monitor->programs.node[event->node];
     if (event->term != TERM_NONE && has_durable_terms(monitor) &&
-        is_answering(&monitor->state, event->node))
-        judge_term(monitor, event);
+        is_responsive(&monitor->state, event->node))
+        check_term(monitor, event);
 
-    /* `misnamed` is kept for the monitor's hint on why nobody leads.  A node that has `led` and
-     * calls itself leader again may only be telling of a higher term, so it is not yet taken to
+    /* `misnamed_role` is kept for the monitor's hint on why nobody leads.  A node that has `led`
+     * and calls itself leader again may only be telling of a higher term, so it is not yet taken to
      * lead that term. */
     if (event->role != ROLE_LEADER) {
-        if (may_mean_leader(event->role_name))
-            memcpy(monitor->programs.misnamed, event->role_name, sizeof event->role_name);
-    } else if (!monitor->state.node[event->node].led) {
-        judge_lead(monitor, event);
+        if (looks_like_leader_role(event->role_name))
+            memcpy(monitor->programs.misnamed_role, event->role_name, sizeof event->role_name);
+    } else if (!monitor->state.node[event->node].has_led) {
+        check_leader_report(monitor, event);
     } else if (event->term != TERM_NONE) {
         term_set_add(&node->maybe_led, event->term); /* a LEASE follows if it leads this term */
     }
 }
 
 /* Notes which disks a `disk` command keeps from storing a term. */
-static void track_disks(struct judge_programs *self, const struct command *command) {
+static void track_disks(struct program_checker *self, const struct command *command) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (!set_has(command->who, i))
+        if (!set_has(command->nodes, i))
             continue;
 
         self->node[i].disk_failed |= command->fails;
@@ -263,54 +265,56 @@ static void track_disks(struct judge_programs *self, const struct command *comma
 
 /* ---- S2 (single leader): two leaders at once ---- */
 
-/* Updates since when each node has led without a break (leads_us; TIME_NEVER if it does not
+/* Updates since when each node has led without a break (leading_since_us; TIME_NEVER if it does not
  * lead).  A paused node does not act as a leader.  When a node begins or ceases to lead, its
  * reported overlaps are forgotten, so that a new one is reported again. */
-static void track_leaders(struct judge_programs *self, const struct state *state) {
+static void track_leaders(struct program_checker *self, const struct state *state) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        struct judged_program *node = &self->node[i];
-        const bool leads = state_leads(state, i, state->now_us) && !state->node[i].paused;
+        struct program_checker_node *node = &self->node[i];
+        const bool leads = state_is_leader(state, i, state->now_us) && !state->node[i].paused;
         /* node->lease_us is still that of the last call.  If it has run out since, there was a
          * break, even if a new lease runs now. */
-        const bool led = node->leads_us != TIME_NEVER && state->now_us <= node->lease_us;
-        node->lease_us = state->node[i].lease_us;
+        const bool led = node->leading_since_us != TIME_NEVER && state->now_us <= node->lease_us;
+        node->lease_us = state->node[i].lease_until_us;
         if (leads && led)
             continue;
 
-        node->leads_us = leads ? state->now_us : TIME_NEVER;
-        node->overlaps = SET_EMPTY;
+        node->leading_since_us = leads ? state->now_us : TIME_NEVER;
+        node->reported_overlaps = SET_EMPTY;
         for (uint8_t k = 0; k < state->elect.nodes; k++) {
-            self->node[k].overlaps = set_without(self->node[k].overlaps, i);
+            self->node[k].reported_overlaps = set_without(self->node[k].reported_overlaps, i);
         }
     }
 }
 
 /* Remembers that nodes a and b were reported for leading at once, so that it is not repeated. */
-static void mark_overlap(struct judge_programs *self, uint8_t a, uint8_t b) {
-    self->node[a].overlaps = set_with(self->node[a].overlaps, b);
-    self->node[b].overlaps = set_with(self->node[b].overlaps, a);
+static void mark_overlap(struct program_checker *self, uint8_t a, uint8_t b) {
+    self->node[a].reported_overlaps = set_with(self->node[a].reported_overlaps, b);
+    self->node[b].reported_overlaps = set_with(self->node[b].reported_overlaps, a);
 }
 
 /* Reports S2 (single leader) for each other lease that runs while `holder` has one.  Only
- * leases with a reported end count here; judge_overlaps() judges leaders without one. */
-static void judge_lease(struct monitor *monitor, uint8_t holder) {
+ * leases with a reported end count here; check_overlaps() judges leaders without one. */
+static void check_lease(struct monitor *monitor, uint8_t holder) {
     const struct state *state = &monitor->state;
-    if (state->node[holder].lease_us == TIME_NEVER)
+    if (state->node[holder].lease_until_us == TIME_NEVER)
         return;
 
     monitor->programs.reports_lease = true;
-    if (!state_leads(state, holder, state->now_us))
+    if (!state_is_leader(state, holder, state->now_us))
         return;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (i == holder || set_has(monitor->programs.node[holder].overlaps, i))
+        if (i == holder || set_has(monitor->programs.node[holder].reported_overlaps, i))
             continue;
-        if (state->node[i].lease_us == TIME_NEVER || !state_leads(state, i, state->now_us))
+        if (state->node[i].lease_until_us == TIME_NEVER ||
+            !state_is_leader(state, i, state->now_us))
             continue;
 
-        violations_add(&monitor->found, PROPERTY_S2,
+        violations_add(&monitor->found, PROPERTY_SINGLE_LEADER,
                        "%s holds a lease while %s's runs for another %s", node_name(holder),
-                       node_name(i), short_time(state->node[i].lease_us - state->now_us).data);
+                       node_name(i),
+                       short_time(state->node[i].lease_until_us - state->now_us).data);
         mark_overlap(&monitor->programs, holder, i);
     }
 }
@@ -325,8 +329,8 @@ static uint8_t older_leader(const struct state *state, uint8_t a, uint8_t b) {
 
 /* Does the limit on overlaps apply if both nodes lead?  Durable terms fence the older leader,
  * unless it relies on a lease.  Primaries are rivals only while they are apart. */
-static bool are_rivals(const struct monitor *monitor, uint8_t a, uint8_t b) {
-    const struct judge_programs *self = &monitor->programs;
+static bool are_competing(const struct monitor *monitor, uint8_t a, uint8_t b) {
+    const struct program_checker *self = &monitor->programs;
     if (monitor->state.has_many_leaders)
         return !state_leads_with(&monitor->state, a, b);
 
@@ -336,12 +340,12 @@ static bool are_rivals(const struct monitor *monitor, uint8_t a, uint8_t b) {
 }
 
 /* Returns until when some two rivals will lead if nothing happens, or TIME_PAST. */
-static int64_t rivals_until_us(const struct monitor *monitor) {
-    const struct judged_program *node = monitor->programs.node;
+static int64_t overlap_until_us(const struct monitor *monitor) {
+    const struct program_checker_node *node = monitor->programs.node;
     int64_t until_us = TIME_PAST;
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
-        for (uint8_t b = 0; b < a && node[a].leads_us != TIME_NEVER; b++) {
-            if (node[b].leads_us != TIME_NEVER && are_rivals(monitor, a, b))
+        for (uint8_t b = 0; b < a && node[a].leading_since_us != TIME_NEVER; b++) {
+            if (node[b].leading_since_us != TIME_NEVER && are_competing(monitor, a, b))
                 until_us = time_max(until_us, time_min(node[a].lease_us, node[b].lease_us));
         }
     }
@@ -350,9 +354,9 @@ static int64_t rivals_until_us(const struct monitor *monitor) {
 }
 
 /* Adds up the overlaps until an event that has been judged. */
-static void track_rivalry(struct monitor *monitor, const struct event *event) {
-    struct rivalry *self = &monitor->programs.rivalry;
-    const int64_t now_us = event->t_us, until_us = rivals_until_us(monitor);
+static void track_overlap(struct monitor *monitor, const struct event *event) {
+    struct overlap_tracker *self = &monitor->programs.overlap;
+    const int64_t now_us = event->t_us, until_us = overlap_until_us(monitor);
     if (event->kind == EVENT_COMMAND && command_is_fault(&event->command)) {
         self->fault_us = now_us;
         self->is_reported = false;
@@ -370,29 +374,30 @@ static void track_rivalry(struct monitor *monitor, const struct event *event) {
 }
 
 /* Returns when the overlap of two leaders began to count.  Primaries are parted by a fault. */
-static int64_t rivals_since_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
-    const struct judge_programs *self = &monitor->programs;
-    const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
-    return monitor->state.has_many_leaders ? time_max(from_us, self->faulted_us) : from_us;
+static int64_t overlap_since_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
+    const struct program_checker *self = &monitor->programs;
+    const int64_t from_us =
+        time_max(self->node[a].leading_since_us, self->node[b].leading_since_us);
+    return monitor->state.has_many_leaders ? time_max(from_us, self->last_fault_us) : from_us;
 }
 
 /* Returns when two nodes that both lead break S2 (single leader), or TIME_NEVER.  Once a sum has
  * been reported, only an overlap that is too long by itself is news. */
 static int64_t split_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b) {
-    const struct rivalry *rivalry = &monitor->programs.rivalry;
-    const int64_t from_us = rivals_since_us(monitor, a, b);
-    if (!are_rivals(monitor, a, b))
+    const struct overlap_tracker *overlap = &monitor->programs.overlap;
+    const int64_t from_us = overlap_since_us(monitor, a, b);
+    if (!are_competing(monitor, a, b))
         return TIME_NEVER;
 
-    int64_t counts_us = from_us;
-    if (!rivalry->is_reported && rivalry->until_us > from_us)
-        counts_us = time_min(from_us, rivalry->from_us - rivalry->sum.earlier_us);
-    return time_max(from_us, time_plus(counts_us, monitor->programs.overlap_us));
+    int64_t counted_from_us = from_us;
+    if (!overlap->is_reported && overlap->until_us > from_us)
+        counted_from_us = time_min(from_us, overlap->from_us - overlap->sum.earlier_us);
+    return time_max(from_us, time_plus(counted_from_us, monitor->programs.overlap_us));
 }
 
 /* Likewise for L1 (recovery), which a leader of an older term breaks by lingering. */
-static int64_t linger_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
-                                  int64_t from_us) {
+static int64_t stale_leader_deadline_us(const struct monitor *monitor, uint8_t a, uint8_t b,
+                                        int64_t from_us) {
     const struct programs *limits = &monitor->header.programs;
     const struct state *state = &monitor->state;
     if (limits->recover_us == 0 || older_leader(state, a, b) == NODE_NONE)
@@ -401,9 +406,9 @@ static int64_t linger_deadline_us(const struct monitor *monitor, uint8_t a, uint
         return time_plus(from_us, limits->recover_us);
 
     /* Nobody has demanded that it steps down before it can hear of its successor. */
-    if (!set_has(cuts_mutual(&state->cuts, a), b) || !is_calm(state))
+    if (!set_has(cuts_mutual(&state->cuts, a), b) || !is_quiescent(state))
         return TIME_NEVER;
-    return time_plus(time_max(from_us, monitor->programs.faulted_us), limits->recover_us);
+    return time_plus(time_max(from_us, monitor->programs.last_fault_us), limits->recover_us);
 }
 
 /* By when one of two leaders must step down, and what they break otherwise. */
@@ -416,41 +421,43 @@ struct overlap_limit {
  * reported. */
 static struct overlap_limit limit_of_overlap(const struct monitor *monitor, uint8_t one,
                                              uint8_t other) {
-    const struct judged_program *a = &monitor->programs.node[one];
-    const struct judged_program *b = &monitor->programs.node[other];
+    const struct program_checker_node *a = &monitor->programs.node[one];
+    const struct program_checker_node *b = &monitor->programs.node[other];
     /* The overlap began when the later of the two began to lead. */
-    const int64_t from_us = time_max(a->leads_us, b->leads_us);
-    if (from_us == TIME_NEVER || set_has(a->overlaps, other))
+    const int64_t from_us = time_max(a->leading_since_us, b->leading_since_us);
+    if (from_us == TIME_NEVER || set_has(a->reported_overlaps, other))
         return (struct overlap_limit){ .deadline_us = TIME_NEVER };
 
     const int64_t split_us = split_deadline_us(monitor, one, other);
-    const int64_t end_us = time_min(split_us, linger_deadline_us(monitor, one, other, from_us));
+    const int64_t end_us =
+        time_min(split_us, stale_leader_deadline_us(monitor, one, other, from_us));
     return (struct overlap_limit){
         .deadline_us = end_us < time_min(a->lease_us, b->lease_us) ? end_us : TIME_NEVER,
-        .property = end_us == split_us ? PROPERTY_S2 : PROPERTY_L1,
+        .property = end_us == split_us ? PROPERTY_SINGLE_LEADER : PROPERTY_RECOVERY,
     };
 }
 
-static void report_split(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
-    struct judge_programs *self = &monitor->programs;
-    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
+static void report_split_brain(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
+    struct program_checker *self = &monitor->programs;
+    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
                                               "%s and %s lead at once", node_name(b), node_name(a));
-    const bool is_sum = deadline_us - rivals_since_us(monitor, a, b) < self->overlap_us;
+    const bool is_sum = deadline_us - overlap_since_us(monitor, a, b) < self->overlap_us;
     if (self->overlap_us != OVERLAP_ANY_US)
-        text_addf(&text, "%s more than %s", is_sum ? OVERLAP_SUM_WORDS : " for",
+        text_addf(&text, "%s more than %s", is_sum ? OVERLAP_SUM_TEXT : " for",
                   short_time(self->overlap_us).data);
     if (monitor->state.has_many_leaders)
         text_add(&text, ", and do not reach each other");
 
-    self->rivalry.is_reported = true;
-    self->overlapped_apart |= !set_has(cuts_mutual(&monitor->state.cuts, a), b);
+    self->overlap.is_reported = true;
+    self->overlap_was_partitioned |= !set_has(cuts_mutual(&monitor->state.cuts, a), b);
 }
 
-static void report_lingering(struct monitor *monitor, uint8_t a, uint8_t b, int64_t deadline_us) {
+static void report_stale_leader(struct monitor *monitor, uint8_t a, uint8_t b,
+                                int64_t deadline_us) {
     const struct state *state = &monitor->state;
     const uint8_t older = older_leader(state, a, b), newer = older == a ? b : a;
 
-    violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1,
+    violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY,
                            "%s still leads in term %s, for more than %s beside %s in term %s",
                            node_name(older), short_term(state->node[older].lease_term).data,
                            short_time(monitor->header.programs.recover_us).data, node_name(newer),
@@ -458,17 +465,17 @@ static void report_lingering(struct monitor *monitor, uint8_t a, uint8_t b, int6
 }
 
 /* Reports each pair of leaders that is past its deadline. */
-static void judge_overlaps(struct monitor *monitor) {
+static void check_overlaps(struct monitor *monitor) {
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
             const struct overlap_limit limit = limit_of_overlap(monitor, a, b);
             if (!violations_is_overdue(&monitor->found, limit.deadline_us))
                 continue;
 
-            if (limit.property == PROPERTY_S2)
-                report_split(monitor, a, b, limit.deadline_us);
+            if (limit.property == PROPERTY_SINGLE_LEADER)
+                report_split_brain(monitor, a, b, limit.deadline_us);
             else
-                report_lingering(monitor, a, b, limit.deadline_us);
+                report_stale_leader(monitor, a, b, limit.deadline_us);
             mark_overlap(&monitor->programs, a, b);
         }
     }
@@ -489,7 +496,7 @@ static void judge_overlaps(struct monitor *monitor) {
 
 /* Returns the end of the grace period from from_us on, in which a leader may not yet have
  * reported that it leads. */
-static int64_t grace_end_us(const struct judge_programs *self, int64_t from_us) {
+static int64_t grace_end_us(const struct program_checker *self, int64_t from_us) {
     return time_plus(from_us, time_max(self->overlap_us, GRACE_MIN_US));
 }
 
@@ -497,23 +504,23 @@ static int64_t grace_end_us(const struct judge_programs *self, int64_t from_us) 
  * the node died before it could report, if the term is too old to be remembered, or if the node
  * has led without reporting terms. */
 static bool may_have_led(const struct monitor *monitor, uint8_t leader, uint32_t term) {
-    const struct judged_program *node = &monitor->programs.node[leader];
+    const struct program_checker_node *node = &monitor->programs.node[leader];
     if (term == TERM_NONE)
         return node->ever_led || node->maybe_ever_led;
-    return term_set_may_have(&monitor->safety.node[leader].led, term) ||
+    return term_set_may_have(&monitor->safety.node[leader].led_terms, term) ||
            term_set_may_have(&node->maybe_led, term) || node->maybe_led_any ||
            (node->ever_led && node->term == TERM_NONE);
 }
 
 /* Has the node never sent a message?  Then it cannot have asked anybody to let it lead. */
-static bool is_unheard(const struct judge_programs *self, uint8_t node) {
+static bool has_never_sent(const struct program_checker *self, uint8_t node) {
     return self->node[node].sent_us == TIME_PAST;
 }
 
 /* Returns a node that is known to have led this term, or NODE_NONE. */
 static uint8_t leader_of_term(const struct monitor *monitor, uint32_t term) {
     for (uint8_t i = 0; i < monitor->state.elect.nodes && term != TERM_NONE; i++) {
-        if (term_set_has(&monitor->safety.node[i].led, term))
+        if (term_set_has(&monitor->safety.node[i].led_terms, term))
             return i;
     }
 
@@ -521,19 +528,19 @@ static uint8_t leader_of_term(const struct monitor *monitor, uint32_t term) {
 }
 
 static void report_claim(struct monitor *monitor, const struct follow_claim *claim) {
-    struct text text =
-        violations_add_overdue(&monitor->found, claim->due_us, PROPERTY_S6, "%s follows %s",
-                               node_name(claim->follower), node_name(claim->leader));
+    struct text text = violations_add_overdue(&monitor->found, claim->due_us, PROPERTY_KNOWN_LEADER,
+                                              "%s follows %s", node_name(claim->follower),
+                                              node_name(claim->leader));
     if (claim->term == TERM_NONE) {
         text_add(&text, ", which never had the role `leader`");
-        if (claim->rival != NODE_NONE)
-            text_addf(&text, ", although %s leads and reaches it", node_name(claim->rival));
+        if (claim->other_leader != NODE_NONE)
+            text_addf(&text, ", although %s leads and reaches it", node_name(claim->other_leader));
         return;
     }
 
     text_addf(&text, " in term %s, in which ", short_term(claim->term).data);
-    if (claim->rival != NODE_NONE)
-        text_addf(&text, "%s has led and %s has not", node_name(claim->rival),
+    if (claim->other_leader != NODE_NONE)
+        text_addf(&text, "%s has led and %s has not", node_name(claim->other_leader),
                   node_name(claim->leader));
     else
         text_addf(&text, "%s never had the role `leader`", node_name(claim->leader));
@@ -542,19 +549,19 @@ static void report_claim(struct monitor *monitor, const struct follow_claim *cla
 /* Without terms, a claim is refuted if the follower keeps to it although another node leads and has
  * reached it, undisturbed, for the time of grace.  Reports that, and returns whether it may still
  * come to that. */
-static bool may_outlast_leader(struct monitor *monitor, const struct follow_claim *claim) {
+static bool check_termless_claim(struct monitor *monitor, const struct follow_claim *claim) {
     const struct state *state = &monitor->state;
     const struct state_node *follower = &state->node[claim->follower];
     const uint8_t leader = set_first(state->availability.leaders);
     if (follower->follows != claim->leader)
         return false;
-    if (leader == NODE_NONE || leader == claim->follower || follower->paused || !is_calm(state) ||
-        !set_has(cuts_mutual(&state->cuts, leader), claim->follower))
+    if (leader == NODE_NONE || leader == claim->follower || follower->paused ||
+        !is_quiescent(state) || !set_has(cuts_mutual(&state->cuts, leader), claim->follower))
         return true;
 
     struct follow_claim refuted = *claim;
     const int64_t since_us = time_max(state->availability.since_us, state->disturbed_us);
-    refuted.rival = leader;
+    refuted.other_leader = leader;
     refuted.due_us = time_max(claim->due_us, grace_end_us(&monitor->programs, since_us));
     if (refuted.due_us >= state->availability.until_us ||
         !violations_is_overdue(&monitor->found, refuted.due_us))
@@ -567,29 +574,31 @@ static bool may_outlast_leader(struct monitor *monitor, const struct follow_clai
 /* Goes through the open claims.  One whose leader may have led is dropped.  One that is not yet
  * due stays open, and so does one that only a later leader of its term could refute.  The rest
  * break S6 (known leader), unless the leader may have missed the news. */
-static void judge_claims(struct monitor *monitor) {
-    struct judge_programs *self = &monitor->programs;
-    int open = 0;
+static void check_claims(struct monitor *monitor) {
+    struct program_checker *self = &monitor->programs;
+    int open_count = 0;
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim claim = self->claim[i];
         if (may_have_led(monitor, claim.leader, claim.term))
             continue;
 
-        const bool is_refuted = claim.rival != NODE_NONE || is_unheard(self, claim.leader);
-        if (claim.coming > 0 || monitor->state.node[claim.leader].paused ||
+        const bool is_refuted =
+            claim.other_leader != NODE_NONE || has_never_sent(self, claim.leader);
+        if (claim.inbound > 0 || monitor->state.node[claim.leader].paused ||
             !violations_is_overdue(&monitor->found, claim.due_us))
-            self->claim[open++] = claim;
-        else if (!claim.missed && is_refuted)
+            self->claim[open_count++] = claim;
+        else if (!claim.may_be_lost && is_refuted)
             report_claim(monitor, &claim);
-        else if (!claim.missed && (claim.term != TERM_NONE || may_outlast_leader(monitor, &claim)))
-            self->claim[open++] = claim;
+        else if (!claim.may_be_lost &&
+                 (claim.term != TERM_NONE || check_termless_claim(monitor, &claim)))
+            self->claim[open_count++] = claim;
     }
 
-    self->claim_count = open;
+    self->claim_count = open_count;
 }
 
 /* Makes space in a full table, if its oldest claim only waits for a leader of its term. */
-static void forget_oldest_claim(struct judge_programs *self, int64_t now_us) {
+static void forget_oldest_claim(struct program_checker *self, int64_t now_us) {
     if (self->claim_count < CLAIMS_MAX || self->claim[0].due_us >= now_us)
         return;
 
@@ -600,8 +609,8 @@ static void forget_oldest_claim(struct judge_programs *self, int64_t now_us) {
 /* Opens a claim for an EVENT_FOLLOW, unless one for the same leader and term is open already or
  * the table is full. */
 static void add_claim(struct monitor *monitor, const struct event *event) {
-    struct judge_programs *self = &monitor->programs;
-    const struct judged_program *leader = &self->node[event->leader];
+    struct program_checker *self = &monitor->programs;
+    const struct program_checker_node *leader = &self->node[event->leader];
     for (int i = 0; i < self->claim_count; i++) {
         if (self->claim[i].leader == event->leader && self->claim[i].term == event->term)
             return;
@@ -614,30 +623,31 @@ static void add_claim(struct monitor *monitor, const struct event *event) {
     self->claim[self->claim_count++] = (struct follow_claim){
         .follower = event->node,
         .leader = event->leader,
-        .rival = leader_of_term(monitor, event->term),
+        .other_leader = leader_of_term(monitor, event->term),
         .term = event->term,
-        .made_us = event->t_us,
+        .claimed_us = event->t_us,
         .due_us = grace_end_us(self, event->t_us),
         .last_id = self->last_id,
-        .coming = leader->coming,
-        .missed = event->t_us <= grace_end_us(self, leader->missed_us),
+        .inbound = leader->inbound,
+        .may_be_lost = event->t_us <= grace_end_us(self, leader->last_loss_us),
     };
 }
 
 /* Takes note that a message was delivered or dropped.  If it was sent before a claim about its
  * receiver, it may be the news that makes the receiver lead: the claim's grace period starts
- * anew, and if the news was lost or came too late, the claim is marked as `missed`. */
+ * anew, and if the news was lost or came too late, the claim is marked as `may_be_lost`. */
 static void on_arrival(struct monitor *monitor, const struct event *event) {
-    struct judge_programs *self = &monitor->programs;
-    struct judged_program *node = &self->node[event->to];
+    struct program_checker *self = &monitor->programs;
+    struct program_checker_node *node = &self->node[event->to];
 
     /* The model checker has already decided for itself what a full link means. */
-    const bool excused = monitor->header.engine == ENGINE_CHECK && event->reason == DROP_FULL;
-    const bool lost = event->kind == EVENT_DROP && !excused;
-    if (node->coming > 0)
-        node->coming--;
+    const bool is_exempt =
+        monitor->header.engine == ENGINE_CHECK && event->drop_reason == DROP_FULL;
+    const bool lost = event->kind == EVENT_DROP && !is_exempt;
+    if (node->inbound > 0)
+        node->inbound--;
     if (lost)
-        node->missed_us = event->t_us;
+        node->last_loss_us = event->t_us;
 
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
@@ -648,9 +658,9 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
         /* A receiver that is past the claim's term may ignore the news.  A claim without a term
          * never is outdated, since TERM_NONE is the largest number. */
         if (lost || (node->term != TERM_NONE && node->term > claim->term))
-            claim->missed = true;
-        if (claim->coming > 0)
-            claim->coming--;
+            claim->may_be_lost = true;
+        if (claim->inbound > 0)
+            claim->inbound--;
 
         claim->due_us = grace_end_us(self, event->t_us);
     }
@@ -658,8 +668,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
 
 /* Updates the claims about a node that resumes, finishes a `store`, or stops.  If it stops in the
  * middle of an answer, records that it may have led without being able to say so. */
-static void on_resume_or_stop(struct judge_programs *self, const struct event *event) {
-    struct judged_program *node = &self->node[event->node];
+static void on_resume_or_stop(struct program_checker *self, const struct event *event) {
+    struct program_checker_node *node = &self->node[event->node];
     const bool stops = event->kind == EVENT_STOP;
     for (int i = 0; i < self->claim_count; i++) {
         struct follow_claim *claim = &self->claim[i];
@@ -667,10 +677,10 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
             continue;
 
         /* It could not report while it was paused. */
-        if (event->kind == EVENT_RESUME || node->hung)
+        if (event->kind == EVENT_RESUME || node->is_hung)
             claim->due_us = grace_end_us(self, event->t_us);
         if (stops)
-            claim->missed = true;
+            claim->may_be_lost = true;
     }
 
     if (event->kind == EVENT_RESUME) {
@@ -679,17 +689,17 @@ static void on_resume_or_stop(struct judge_programs *self, const struct event *e
     }
 
     /* An answer lasts until its value is stored. */
-    if (node->hung_sender)
+    if (node->hung_after_send)
         node->sent_us = event->t_us;
-    node->hung = false;
-    node->hung_sender = false;
+    node->is_hung = false;
+    node->hung_after_send = false;
     if (!stops)
         return;
 
     node->restarted = true;
-    node->missed_us = event->t_us;
-    self->faulted_us = event->t_us;
-    if (event->t_us > time_plus(node->sent_us, ANSWER_US))
+    node->last_loss_us = event->t_us;
+    self->last_fault_us = event->t_us;
+    if (event->t_us > time_plus(node->sent_us, RESPONSE_US))
         return;
 
     /* It may have become the leader in the very answer in which it died. */
@@ -720,12 +730,12 @@ static bool serves_majority(const struct monitor *monitor, uint8_t leader) {
     return !monitor->programs.reports_leader || state_is_majority(state, served);
 }
 
-/* Returns since when no leader serves a majority, or TIME_NEVER if one does.  leaderless_us is
+/* Returns since when no leader serves a majority, or TIME_NEVER if one does.  leaderless_from_us is
  * updated only by events; `now` also knows of a lease that has run out since the last one. */
-static int64_t leaderless_since_us(const struct judge_programs *self,
+static int64_t leaderless_since_us(const struct program_checker *self,
                                    const struct availability *now) {
-    return set_is_empty(now->leaders) ? time_min(now->since_us, self->leaderless_us)
-                                      : self->leaderless_us;
+    return set_is_empty(now->leaders) ? time_min(now->since_us, self->leaderless_from_us)
+                                      : self->leaderless_from_us;
 }
 
 /* Returns by when a leader must serve a majority: `recover` after the last fault or the loss of
@@ -735,27 +745,28 @@ static int64_t recovery_deadline_us(const struct monitor *monitor, const struct 
     const int64_t since_us = leaderless_since_us(&monitor->programs, now);
     if (monitor->header.programs.recover_us == 0 || since_us == TIME_NEVER)
         return TIME_NEVER;
-    if (monitor->programs.late_us == since_us || !is_calm(&monitor->state))
+    if (monitor->programs.reported_leaderless_us == since_us || !is_quiescent(&monitor->state))
         return TIME_NEVER;
 
-    const int64_t calm_us = time_max(monitor->programs.faulted_us, monitor->programs.enabled_us);
-    return time_max(calm_us, since_us) + monitor->header.programs.recover_us;
+    const int64_t quiescent_us =
+        time_max(monitor->programs.last_fault_us, monitor->programs.can_elect_since_us);
+    return time_max(quiescent_us, since_us) + monitor->header.programs.recover_us;
 }
 
 /* Notes what kind of partition has kept a majority from having a leader, if it is no clean one. */
-static void note_partition(struct judge_programs *self, const struct cuts *cuts) {
-    self->stuck = cuts_are_clean(cuts) ? STUCK_NOT : STUCK_PARTIAL;
+static void record_partition_kind(struct program_checker *self, const struct cuts *cuts) {
+    self->stuck_partition = cuts_are_clean(cuts) ? STUCK_NONE : STUCK_PARTIAL;
     for (uint8_t from = 0; from < cuts->nodes; from++) {
         for (uint8_t to = 0; to < from; to++) {
             if (cuts_reach(cuts, from, to) != cuts_reach(cuts, to, from))
-                self->stuck = STUCK_ONE_WAY;
+                self->stuck_partition = STUCK_ONE_WAY;
         }
     }
 }
 
 /* Do the messages of a leader that is awake reach one of these nodes? */
-static bool hear_a_leader(const struct state *state, struct node_set nodes) {
-    const struct node_set leaders = state_awake_leaders(state, state->now_us);
+static bool leader_reaches_any(const struct state *state, struct node_set nodes) {
+    const struct node_set leaders = state_running_leaders(state, state->now_us);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         if (set_has(leaders, i) && !set_is_empty(set_minus(nodes, state->cuts.blocked[i])))
             return true;
@@ -765,18 +776,19 @@ static bool hear_a_leader(const struct state *state, struct node_set nodes) {
 }
 
 /* Call when L1 (recovery) or an expectation has failed.  If it may have failed only because some
- * nodes have no vote and nobody has said so, this keeps those nodes in `bystanders`. */
-static void note_bystanders(struct monitor *monitor, int64_t failed_us) {
+ * nodes have no vote and nobody has said so, this keeps those nodes in `suspected_non_voters`. */
+static void record_suspected_non_voters(struct monitor *monitor, int64_t failed_us) {
     /* The sign of bystanders is a group that is a majority only by nodes which have never run for
      * leader, although they have had no leader to hear for longer than a failover takes. */
-    struct judge_programs *self = &monitor->programs;
+    struct program_checker *self = &monitor->programs;
     const struct state *state = &monitor->state;
-    if (voters_are_told(&state->voters) || !self->reports_candidate)
+    if (voters_are_specified(&state->voters) || !self->reports_candidate)
         return;
 
     const struct availability now = state_availability(state, failed_us);
-    const int64_t since_us = time_max(leaderless_since_us(self, &now), self->faulted_us);
-    if (!is_calm(state) || failed_us < time_plus(since_us, state->elect.timers.vote_timeout_us))
+    const int64_t since_us = time_max(leaderless_since_us(self, &now), self->last_fault_us);
+    if (!is_quiescent(state) ||
+        failed_us < time_plus(since_us, state->elect.timers.vote_timeout_us))
         return;
 
     /* If no node is missing, no voter is, whoever they are. */
@@ -784,13 +796,14 @@ static void note_bystanders(struct monitor *monitor, int64_t failed_us) {
     if (set_equal(group, set_all(state->elect.nodes)))
         return;
 
-    const struct node_set idle = set_minus(group, self->contenders);
-    if (!state_is_majority(state, set_minus(group, idle)) && !hear_a_leader(state, idle))
-        self->bystanders = idle;
+    const struct node_set never_candidates = set_minus(group, self->past_candidates);
+    if (!state_is_majority(state, set_minus(group, never_candidates)) &&
+        !leader_reaches_any(state, never_candidates))
+        self->suspected_non_voters = never_candidates;
 }
 
 /* Reports L1 (recovery) if its deadline has passed by now_us. */
-static void judge_recovery(struct monitor *monitor, int64_t now_us) {
+static void check_recovery(struct monitor *monitor, int64_t now_us) {
     const int64_t recover_us = monitor->header.programs.recover_us;
     if (recover_us == 0)
         return;
@@ -804,34 +817,34 @@ static void judge_recovery(struct monitor *monitor, int64_t now_us) {
         return;
     }
 
-    monitor->programs.late_us = leaderless_since_us(&monitor->programs, &now);
-    note_bystanders(monitor, deadline_us);
-    note_partition(&monitor->programs, &monitor->state.cuts);
+    monitor->programs.reported_leaderless_us = leaderless_since_us(&monitor->programs, &now);
+    record_suspected_non_voters(monitor, deadline_us);
+    record_partition_kind(&monitor->programs, &monitor->state.cuts);
     struct text text =
-        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_L1, "nobody leads");
-    const struct node_set leaders = state_awake_leaders(&monitor->state, deadline_us + 1);
+        violations_add_overdue(&monitor->found, deadline_us, PROPERTY_RECOVERY, "nobody leads");
+    const struct node_set leaders = state_running_leaders(&monitor->state, deadline_us + 1);
     if (!set_is_empty(leaders)) {
         text_addf(&text, " but %s, which lacks a two-way link with most %s,",
                   short_set(leaders).data,
-                  voters_are_told(&monitor->state.voters) ? "voters" : "nodes");
+                  voters_are_specified(&monitor->state.voters) ? "voters" : "nodes");
     }
 
     const char *since = "the loss of the leader";
     if (recover_us == deadline_us)
         since = "the start";
-    else if (monitor->programs.faulted_us + recover_us == deadline_us)
+    else if (monitor->programs.last_fault_us + recover_us == deadline_us)
         since = "the last fault";
-    else if (monitor->programs.enabled_us + recover_us == deadline_us)
+    else if (monitor->programs.can_elect_since_us + recover_us == deadline_us)
         since = "the change of the voters";
     text_addf(&text, " %s after %s", short_time(recover_us).data, since);
 }
 
 /* Notes who has run for leader, and whether an election is possible.  A change of the voters that
  * makes it possible is like the end of a fault: the time for recovery begins there. */
-static void track_voters(struct judge_programs *self, const struct state *state,
+static void track_voters(struct program_checker *self, const struct state *state,
                          const struct event *event) {
     if (event->kind == EVENT_ROLE && event->role != ROLE_FOLLOWER) {
-        self->contenders = set_with(self->contenders, event->node);
+        self->past_candidates = set_with(self->past_candidates, event->node);
         self->reports_candidate |= event->role == ROLE_CANDIDATE;
     }
 
@@ -841,26 +854,27 @@ static void track_voters(struct judge_programs *self, const struct state *state,
     const bool can_elect = state_can_elect(state);
     const bool is_report = event->kind == EVENT_ROLE || event->kind == EVENT_VOTERS;
     if (can_elect && !self->could_elect && is_report)
-        self->enabled_us = event->t_us;
+        self->can_elect_since_us = event->t_us;
     self->could_elect = can_elect;
 }
 
 /* Notes whether a node begins to lead although it has not heard from a majority in its life. */
-static void track_quorum(struct judge_programs *self, const struct state *state,
+static void track_quorum(struct program_checker *self, const struct state *state,
                          const struct event *event) {
     if (event->kind == EVENT_START)
-        self->node[event->node].heard = SET_EMPTY;
+        self->node[event->node].heard_from = SET_EMPTY;
     if (event->kind == EVENT_DELIVER)
-        self->node[event->to].heard = set_with(self->node[event->to].heard, event->from);
+        self->node[event->to].heard_from = set_with(self->node[event->to].heard_from, event->from);
     if (event->kind == EVENT_ROLE && event->role == ROLE_LEADER) {
-        const struct node_set backers = set_with(self->node[event->node].heard, event->node);
-        self->elects_without_majority |= !state_is_majority(state, backers);
+        const struct node_set supporters =
+            set_with(self->node[event->node].heard_from, event->node);
+        self->elects_without_majority |= !state_is_majority(state, supporters);
     }
 }
 
 /* ---- called by the monitor ---- */
 
-void judge_programs_time(struct monitor *monitor, int64_t now_us) {
+void program_checker_time(struct monitor *monitor, int64_t now_us) {
     if (!state_is_ready(&monitor->state))
         return;
 
@@ -870,16 +884,16 @@ void judge_programs_time(struct monitor *monitor, int64_t now_us) {
             confirm_report(monitor, i);
     }
 
-    judge_overlaps(monitor);
-    judge_recovery(monitor, now_us);
-    judge_claims(monitor);
+    check_overlaps(monitor);
+    check_recovery(monitor, now_us);
+    check_claims(monitor);
 }
 
 /* Judges an event by all the properties above. */
-static void judge_report(struct monitor *monitor, const struct event *event) {
-    struct judge_programs *self = &monitor->programs;
+static void check_event(struct monitor *monitor, const struct event *event) {
+    struct program_checker *self = &monitor->programs;
     const struct state *state = &monitor->state;
-    const uint8_t at = event->node;
+    const uint8_t node_id = event->node;
     bool served = false;
     track_leaders(self, state);
     track_voters(self, state, event);
@@ -889,14 +903,15 @@ static void judge_report(struct monitor *monitor, const struct event *event) {
         served = set_has(state->availability.leaders, i) && serves_majority(monitor, i);
     }
 
-    self->leaderless_us = served ? TIME_NEVER : time_min(self->leaderless_us, event->t_us);
+    self->leaderless_from_us =
+        served ? TIME_NEVER : time_min(self->leaderless_from_us, event->t_us);
 
     switch (event->kind) {
     case EVENT_START:
-        self->faulted_us = event->t_us;
-        if (state->node[at].began_empty) {
-            self->node[at].term = TERM_NONE;
-            judge_programs_lose_data(monitor, at);
+        self->last_fault_us = event->t_us;
+        if (state->node[node_id].started_empty) {
+            self->node[node_id].term = TERM_NONE;
+            program_checker_on_data_loss(monitor, node_id);
         }
         break;
     case EVENT_READY: /* the nodes agree, which confirms their reports */
@@ -905,20 +920,21 @@ static void judge_report(struct monitor *monitor, const struct event *event) {
         break;
     case EVENT_COMMAND:
         if (command_disturbs(&event->command))
-            self->faulted_us = event->t_us;
+            self->last_fault_us = event->t_us;
         if (event->command.kind == COMMAND_DISK)
             track_disks(self, &event->command);
         break;
     case EVENT_HANG:
         /* If it has just sent a message, the disk hangs in the middle of that same answer. */
-        self->node[at].hung = true;
-        self->node[at].hung_sender |= event->t_us <= time_plus(self->node[at].sent_us, ANSWER_US);
-        self->faulted_us = event->t_us;
+        self->node[node_id].is_hung = true;
+        self->node[node_id].hung_after_send |=
+            event->t_us <= time_plus(self->node[node_id].sent_us, RESPONSE_US);
+        self->last_fault_us = event->t_us;
         break;
     case EVENT_STORE:
-        self->reports = true;
-        self->node[at].stored = true;
-        self->node[at].disk_failed = false;
+        self->has_reports = true;
+        self->node[node_id].has_stored = true;
+        self->node[node_id].disk_failed = false;
         on_resume_or_stop(self, event);
         break;
     case EVENT_RESUME:
@@ -930,145 +946,149 @@ static void judge_report(struct monitor *monitor, const struct event *event) {
             self->last_id = event->id;
         self->node[event->from].sent_us = event->t_us;
         self->node[event->from].sent_term = event->term;
-        self->node[event->to].coming++;
+        self->node[event->to].inbound++;
         break;
     case EVENT_DELIVER:
     case EVENT_DROP:
         on_arrival(monitor, event);
         break;
     case EVENT_ALARM:
-        self->reports = true;
+        self->has_reports = true;
         break;
     case EVENT_ROLE:
-        self->reports = true;
-        judge_role(monitor, event);
+        self->has_reports = true;
+        check_role(monitor, event);
         break;
     case EVENT_LEASE:
-        judge_lead(monitor, event);
-        judge_lease(monitor, at);
+        check_leader_report(monitor, event);
+        check_lease(monitor, node_id);
         break;
     case EVENT_FOLLOW:
-        self->reports = true;
+        self->has_reports = true;
         self->reports_leader = true;
         /* A polled member reports too late to be judged.  Nor is there a claim if a node names
          * itself, or no node of the cluster. */
-        if (!state->subject->is_polled && event->leader != at && event->leader < state->elect.nodes)
+        if (!state->subject->is_polled && event->leader != node_id &&
+            event->leader < state->elect.nodes)
             add_claim(monitor, event);
         break;
     case EVENT_ERROR:
-        violations_add(&monitor->found, PROPERTY_N1, "%s", event->detail);
+        violations_add(&monitor->found, PROPERTY_NODE_PROTOCOL, "%s", event->detail);
         break;
     default:
         break;
     }
 
-    judge_claims(monitor); /* this event may have settled one */
+    check_claims(monitor); /* this event may have settled one */
 }
 
-void judge_programs_event(struct monitor *monitor, const struct event *event) {
+void program_checker_event(struct monitor *monitor, const struct event *event) {
     if (event->kind == EVENT_EXPECT && !event->met)
-        note_bystanders(monitor, event->t_us);
-    if (monitor_is_comment(event))
+        record_suspected_non_voters(monitor, event->t_us);
+    if (monitor_is_annotation(event))
         return;
 
-    judge_report(monitor, event);
+    check_event(monitor, event);
     if (state_is_ready(&monitor->state))
-        track_rivalry(monitor, event);
-    judge_stability_event(monitor, event);
+        track_overlap(monitor, event);
+    stability_checker_event(monitor, event);
 }
 
-struct timed_failure judge_programs_span(const struct monitor *monitor,
-                                         const struct event *violation) {
+struct timed_failure program_checker_span(const struct monitor *monitor,
+                                          const struct event *violation) {
     const int64_t t_us = event_violated_us(violation);
 
     switch (violation->property) {
-    case PROPERTY_L1:
-        return judge_busy_missed(monitor->header.programs.recover_us, t_us, OVERDUE_OUTAGE);
-    case PROPERTY_S2: /* leases must not overlap at all; other leaders have a time to step down */
+    case PROPERTY_RECOVERY:
+        return timed_failure_from_limit(monitor->header.programs.recover_us, t_us, OVERDUE_OUTAGE);
+    case PROPERTY_SINGLE_LEADER: /* leases must not overlap at all; other leaders have a time to
+                                    step down */
         if (monitor->programs.reports_lease)
             return TIMED_FAILURE_CERTAIN;
-        return judge_busy_missed(monitor->programs.overlap_us, t_us, OVERDUE_OVERLAP);
-    case PROPERTY_S6: /* a program has a time to say that it leads */
-        return judge_busy_missed(GRACE_MIN_US, t_us, OVERDUE_UNSEEN);
+        return timed_failure_from_limit(monitor->programs.overlap_us, t_us, OVERDUE_OVERLAP);
+    case PROPERTY_KNOWN_LEADER: /* a program has a time to say that it leads */
+        return timed_failure_from_limit(GRACE_MIN_US, t_us, OVERDUE_UNTRACKED);
     default:
         return TIMED_FAILURE_CERTAIN;
     }
 }
 
-int64_t judge_programs_open_us(const struct monitor *monitor, int64_t asked_us) {
-    const struct judge_programs *self = &monitor->programs;
+int64_t program_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
+    const struct program_checker *self = &monitor->programs;
     const struct availability now = state_availability(&monitor->state, monitor->state.now_us);
-    /* L1 (recovery), unless its time began after asked_us. */
-    int64_t open_us = recovery_deadline_us(monitor, &now);
-    if (open_us > time_plus(asked_us, monitor->header.programs.recover_us))
-        open_us = TIME_PAST;
+    /* L1 (recovery), unless its time began after planned_end_us. */
+    int64_t pending_until_us = recovery_deadline_us(monitor, &now);
+    if (pending_until_us > time_plus(planned_end_us, monitor->header.programs.recover_us))
+        pending_until_us = TIME_PAST;
 
     /* S6 (known leader): the open claims.  A paused leader would keep the run waiting forever. */
     for (int i = 0; i < self->claim_count; i++) {
         const struct follow_claim *claim = &self->claim[i];
-        if (claim->made_us > asked_us || monitor->state.node[claim->leader].paused)
+        if (claim->claimed_us > planned_end_us || monitor->state.node[claim->leader].paused)
             continue;
-        open_us =
-            time_max(open_us, claim->coming > 0 ? claim->made_us + WAIT_MAX_US : claim->due_us);
+        pending_until_us = time_max(
+            pending_until_us, claim->inbound > 0 ? claim->claimed_us + WAIT_MAX_US : claim->due_us);
     }
 
     /* S1 (election safety): a second leader of a term awaits its confirmation. */
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
-        const struct judged_program *node = &self->node[i];
-        if (node->leads_us == TIME_NEVER || node->confirm_us - CONFIRM_US > asked_us)
+        const struct program_checker_node *node = &self->node[i];
+        if (node->leading_since_us == TIME_NEVER || node->confirm_us - CONFIRM_US > planned_end_us)
             continue;
 
         const uint8_t first = leader_of_term(monitor, node->term);
         if (first != NODE_NONE && first != i)
-            open_us = time_max(open_us, node->confirm_us);
+            pending_until_us = time_max(pending_until_us, node->confirm_us);
     }
 
     /* Pairs of nodes that both lead. */
     for (uint8_t a = 0; a < monitor->state.elect.nodes; a++) {
         for (uint8_t b = 0; b < a; b++) {
             const int64_t end_us = limit_of_overlap(monitor, a, b).deadline_us;
-            const int64_t from_us = time_max(self->node[a].leads_us, self->node[b].leads_us);
-            if (end_us != TIME_NEVER && from_us <= asked_us)
-                open_us = time_max(open_us, end_us);
+            const int64_t from_us =
+                time_max(self->node[a].leading_since_us, self->node[b].leading_since_us);
+            if (end_us != TIME_NEVER && from_us <= planned_end_us)
+                pending_until_us = time_max(pending_until_us, end_us);
         }
     }
 
-    return open_us;
+    return pending_until_us;
 }
 
-struct unjudged judge_programs_unjudged(const struct monitor *monitor, int64_t now_us) {
-    const struct judge_programs *self = &monitor->programs;
+struct unchecked program_checker_unchecked(const struct monitor *monitor, int64_t now_us) {
+    const struct program_checker *self = &monitor->programs;
     const struct state *state = &monitor->state;
-    struct unjudged out = { .own = NULL };
+    struct unchecked out = { .custom = NULL };
 
     if (!state_is_ready(state)) {
-        out.why[PROPERTY_S2] = UNJUDGED_UNSTARTED;
+        out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NOT_STARTED;
     } else {
         for (int i = 0; i < PROPERTY_COUNT && !self->reports_term; i++) {
             if ((property_info(i)->traits & NEEDS_TERMS) != 0 && applies(monitor, i))
-                out.why[i] = has_durable_terms(monitor) ? UNJUDGED_TERM : UNJUDGED_DURABLE;
+                out.reason[i] =
+                    has_durable_terms(monitor) ? UNCHECKED_NO_TERMS : UNCHECKED_NO_DURABLE_TERMS;
         }
 
         /* With terms, two leaders at once are legal, so only leases could break S2. */
         if (self->reports_term && !self->reports_lease)
-            out.why[PROPERTY_S2] = UNJUDGED_LEASE;
-        if (!self->reports_leader && applies(monitor, PROPERTY_S6))
-            out.why[PROPERTY_S6] = UNJUDGED_LEADER;
+            out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NO_LEASES;
+        if (!self->reports_leader && applies(monitor, PROPERTY_KNOWN_LEADER))
+            out.reason[PROPERTY_KNOWN_LEADER] = UNCHECKED_NO_LEADER_REPORTS;
     }
 
-    out.why[PROPERTY_L3] = judge_stability_unjudged(monitor);
+    out.reason[PROPERTY_STABILITY] = stability_checker_unchecked(monitor);
     if (monitor->header.programs.recover_us == 0)
-        out.why[PROPERTY_L1] = UNJUDGED_RECOVER;
-    else if (set_is_empty(state_availability(state, now_us).leaders) && !is_calm(state))
-        out.why[PROPERTY_L1] = UNJUDGED_FAULTS;
+        out.reason[PROPERTY_RECOVERY] = UNCHECKED_NEEDS_RECOVER;
+    else if (set_is_empty(state_availability(state, now_us).leaders) && !is_quiescent(state))
+        out.reason[PROPERTY_RECOVERY] = UNCHECKED_PERSISTENT_FAULT;
     return out;
 }
 
-const struct subject_judge program_judge = {
-    .after = judge_programs_event,
-    .time = judge_programs_time,
-    .span = judge_programs_span,
-    .open_us = judge_programs_open_us,
-    .unjudged = judge_programs_unjudged,
+const struct subject_checker program_checker_ops = {
+    .after = program_checker_event,
+    .time = program_checker_time,
+    .span = program_checker_span,
+    .pending_until_us = program_checker_pending_until_us,
+    .unchecked = program_checker_unchecked,
     .hint = hint_for_program,
 };

@@ -28,8 +28,8 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 
-void judge_safety_init(struct judge_safety *self, const struct trace_header *header) {
-    *self = (struct judge_safety){
+void safety_checker_init(struct safety_checker *self, const struct trace_header *header) {
+    *self = (struct safety_checker){
         .nodes = header->elect.nodes,
         .policy = header->elect.policy,
         .members = set_all(header->elect.nodes),
@@ -39,37 +39,38 @@ void judge_safety_init(struct judge_safety *self, const struct trace_header *hea
     };
 
     for (int i = 0; i < NODES_MAX; i++) {
-        self->node[i].voted = NODE_NONE;
-        self->node[i].bound_to = NODE_NONE;
+        self->node[i].vote = NODE_NONE;
+        self->node[i].last_voted_for = NODE_NONE;
         self->node[i].vote_until_us = TIME_PAST;
         self->node[i].lease_us = TIME_PAST;
     }
 }
 
-struct node_set judge_safety_lead(struct judge_safety *self, uint8_t node, uint32_t term) {
-    struct node_set rivals = SET_EMPTY;
-    if (term_set_has(&self->node[node].led, term))
-        return rivals;
+struct node_set safety_checker_record_leader(struct safety_checker *self, uint8_t node,
+                                             uint32_t term) {
+    struct node_set competitors = SET_EMPTY;
+    if (term_set_has(&self->node[node].led_terms, term))
+        return competitors;
 
     for (uint8_t i = 0; i < self->nodes; i++) {
-        if (term_set_has(&self->node[i].led, term))
-            rivals = set_with(rivals, i);
+        if (term_set_has(&self->node[i].led_terms, term))
+            competitors = set_with(competitors, i);
     }
 
-    term_set_add(&self->node[node].led, term);
-    return rivals;
+    term_set_add(&self->node[node].led_terms, term);
+    return competitors;
 }
 
 /* Judges S3 (vote and term) for a start, vote or change of role: the node's term must not fall,
  * and it must not vote for two nodes in one term.  The node is now in the event's term, where it
  * has voted for `voted` (NODE_NONE: for nobody, as far as it remembers). */
-static void judge_vote(struct judge_safety *self, const struct event *event, uint8_t voted,
+static void check_vote(struct safety_checker *self, const struct event *event, uint8_t voted,
                        struct violations *out) {
-    struct judged_node *node = &self->node[event->node];
+    struct safety_checker_node *node = &self->node[event->node];
     const uint32_t term = event->term;
     if (term < node->term) {
-        violations_add(out, PROPERTY_S3, "%s fell from term %u to %u", node_name(event->node),
-                       node->term, term);
+        violations_add(out, PROPERTY_VOTE_AND_TERM, "%s fell from term %u to %u",
+                       node_name(event->node), node->term, term);
     }
 
     if (event->kind == EVENT_ROLE && event->role == ROLE_FOLLOWER)
@@ -77,80 +78,82 @@ static void judge_vote(struct judge_safety *self, const struct event *event, uin
 
     /* Nothing new: it repeats its vote, or has restarted in this term without one.  The vote on
      * record stays, so that a second one is found. */
-    if (term == node->term && (voted == node->voted || voted == NODE_NONE))
+    if (term == node->term && (voted == node->vote || voted == NODE_NONE))
         return;
 
     /* Look for an earlier vote in this term, also one that the node has forgotten in a restart. */
-    uint8_t earlier = term == node->term ? node->voted : NODE_NONE;
+    uint8_t earlier = term == node->term ? node->vote : NODE_NONE;
     for (uint8_t i = 0; i < self->nodes && earlier == NODE_NONE; i++) {
-        if (i != voted && term_set_has(&node->voted_for[i], term))
+        if (i != voted && term_set_has(&node->vote_terms[i], term))
             earlier = i;
     }
 
     if (voted != NODE_NONE && earlier != NODE_NONE) {
-        violations_add(out, PROPERTY_S3, "%s votes for %s in term %u, in which it had voted for %s",
+        violations_add(out, PROPERTY_VOTE_AND_TERM,
+                       "%s votes for %s in term %u, in which it had voted for %s",
                        node_name(event->node), node_name(voted), term, node_name(earlier));
     }
 
     node->term = term;
-    node->voted = voted;
+    node->vote = voted;
 }
 
 /* Judges the term of a lease.  By S3 (vote and term) a new lease must have a higher term than
  * any that another node was granted; a renewal need not.  By S1 (election safety) no other node
  * may have led the term. */
-static void judge_grant(struct judge_safety *self, const struct event *event,
+static void check_grant(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
-    const struct judged_node *node = &self->node[event->node];
+    const struct safety_checker_node *node = &self->node[event->node];
     const bool renewed = node->lease_us > event->t_us && node->lease_term == event->term;
     if (event->term > self->granted_term) {
         self->granted_node = event->node;
         self->granted_term = event->term;
     } else if (!renewed && self->policy != QUORUM_NONE && self->granted_node != NODE_NONE &&
                self->granted_node != event->node) {
-        violations_add(out, PROPERTY_S3, "%s was granted term %u after %s was granted term %u",
-                       node_name(event->node), event->term, node_name(self->granted_node),
-                       self->granted_term);
+        violations_add(
+            out, PROPERTY_VOTE_AND_TERM, "%s was granted term %u after %s was granted term %u",
+            node_name(event->node), event->term, node_name(self->granted_node), self->granted_term);
     }
 
-    const struct node_set rivals = judge_safety_lead(self, event->node, event->term);
+    const struct node_set competitors =
+        safety_checker_record_leader(self, event->node, event->term);
     /* Bit i of a set is node i, so the loop ends after the last rival. */
-    for (uint8_t i = 0; rivals.bits >> i != 0; i++) {
-        if (!set_has(rivals, i))
+    for (uint8_t i = 0; competitors.bits >> i != 0; i++) {
+        if (!set_has(competitors, i))
             continue;
-        violations_add(out, PROPERTY_S1, "%s was granted term %u, which %s had led",
+        violations_add(out, PROPERTY_ELECTION_SAFETY, "%s was granted term %u, which %s had led",
                        node_name(event->node), event->term, node_name(i));
     }
 }
 
 /* Judges S4 (certificate) for a lease: each vote that it counts was really given in its term,
  * they were counted by the current membership, and they make a quorum. */
-static void judge_certificate(const struct judge_safety *self, const struct event *event,
+static void check_certificate(const struct safety_checker *self, const struct event *event,
                               struct violations *out) {
     const char *holder = node_name(event->node);
     for (uint8_t i = 0; i < self->nodes; i++) {
         if (!set_has(event->votes, i))
             continue;
-        if (term_set_has(&self->node[i].voted_for[event->node], event->term))
+        if (term_set_has(&self->node[i].vote_terms[event->node], event->term))
             continue;
 
-        violations_add(out, PROPERTY_S4,
+        violations_add(out, PROPERTY_QUORUM_CERTIFICATE,
                        "%s's lease of term %u counts a vote that %s never gave for it", holder,
                        event->term, node_name(i));
     }
 
     if (self->policy == QUORUM_ACTIVE && event->membership_version != self->version) {
         violations_add(
-            out, PROPERTY_S4,
+            out, PROPERTY_QUORUM_CERTIFICATE,
             "%s's lease was counted by membership version %u, but the membership is at version %u",
             holder, event->membership_version, self->version);
     }
 
-    if (quorum_holds(self->policy, self->nodes, self->members, event->votes))
+    if (quorum_reached(self->policy, self->nodes, self->members, event->votes))
         return;
 
     const uint8_t votes = set_count(event->votes);
-    violations_add(out, PROPERTY_S4,
+    violations_add(out, PROPERTY_QUORUM_CERTIFICATE,
                    "%s's lease of term %u rests on %u vote%s (%s); a quorum takes %u", holder,
                    event->term, votes, plural(votes), short_set(event->votes).data,
                    quorum_size(self->policy, self->nodes, self->members));
@@ -159,56 +162,57 @@ static void judge_certificate(const struct judge_safety *self, const struct even
 /* Judges S5 (lease within votes): for each running lease, a quorum's votes for its holder
  * must last at least as long.  A lease is reported once.  The check waits while times are being
  * restated. */
-static void judge_lease_within_votes(struct judge_safety *self, struct violations *out) {
-    if (self->policy == QUORUM_NONE || !set_is_empty(self->restating))
+static void check_lease_within_votes(struct safety_checker *self, struct violations *out) {
+    if (self->policy == QUORUM_NONE || !set_is_empty(self->rescaling))
         return;
 
     for (uint8_t holder = 0; holder < self->nodes; holder++) {
-        struct judged_node *leader = &self->node[holder];
-        struct node_set bound = SET_EMPTY;
-        if (leader->lease_us <= out->t_us || leader->uncovered)
+        struct safety_checker_node *leader = &self->node[holder];
+        struct node_set covering = SET_EMPTY;
+        if (leader->lease_us <= out->t_us || leader->is_uncovered_reported)
             continue;
 
         for (uint8_t i = 0; i < self->nodes; i++) {
-            if (self->node[i].bound_to == holder && self->node[i].vote_until_us >= leader->lease_us)
-                bound = set_with(bound, i);
+            if (self->node[i].last_voted_for == holder &&
+                self->node[i].vote_until_us >= leader->lease_us)
+                covering = set_with(covering, i);
         }
 
-        if (quorum_holds(self->policy, self->nodes, leader->members, bound))
+        if (quorum_reached(self->policy, self->nodes, leader->members, covering))
             continue;
 
-        leader->uncovered = true;
-        violations_add(out, PROPERTY_S5,
+        leader->is_uncovered_reported = true;
+        violations_add(out, PROPERTY_LEASE_WITHIN_VOTES,
                        "%s's lease runs for another %s, but only the votes of %s last as long",
                        node_name(holder), short_time(leader->lease_us - out->t_us).data,
-                       short_set(bound).data);
+                       short_set(covering).data);
     }
 }
 
 /* Records that the node holds no lease, and forgets what has been reported about its last one. */
-static void end_lease(struct judge_safety *self, uint8_t node) {
+static void end_lease(struct safety_checker *self, uint8_t node) {
     self->node[node].lease_us = TIME_PAST;
-    self->node[node].uncovered = false;
-    self->node[node].overlaps = SET_EMPTY;
+    self->node[node].is_uncovered_reported = false;
+    self->node[node].reported_overlaps = SET_EMPTY;
     for (uint8_t i = 0; i < self->nodes; i++) {
-        self->node[i].overlaps = set_without(self->node[i].overlaps, node);
+        self->node[i].reported_overlaps = set_without(self->node[i].reported_overlaps, node);
     }
 }
 
 /* Records a lease that was granted or renewed, and judges its term, its votes, other leases that
  * still run, and the votes behind it.  A lease that is only restated has no new term or
  * votes. */
-static void judge_lease(struct judge_safety *self, const struct event *event,
+static void check_lease(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
-    struct judged_node *holder = &self->node[event->node];
-    if (!set_has(self->restating, event->node)) {
-        judge_grant(self, event, out);
+    struct safety_checker_node *holder = &self->node[event->node];
+    if (!set_has(self->rescaling, event->node)) {
+        check_grant(self, event, out);
         if (self->policy != QUORUM_NONE)
-            judge_certificate(self, event, out);
+            check_certificate(self, event, out);
         holder->members = self->members;
     }
 
-    self->restating = set_without(self->restating, event->node); /* its vote came before */
+    self->rescaling = set_without(self->rescaling, event->node); /* its vote came before */
 
     /* If its last lease has run out, this is a new one, whose violations are reported anew. */
     if (holder->lease_us <= event->t_us)
@@ -218,58 +222,60 @@ static void judge_lease(struct judge_safety *self, const struct event *event,
 
     /* S2 (single leader): no other lease runs. */
     for (uint8_t i = 0; i < self->nodes && holder->lease_us > event->t_us; i++) {
-        struct judged_node *other = &self->node[i];
-        if (other == holder || other->lease_us <= event->t_us || set_has(holder->overlaps, i))
+        struct safety_checker_node *other = &self->node[i];
+        if (other == holder || other->lease_us <= event->t_us ||
+            set_has(holder->reported_overlaps, i))
             continue;
 
-        holder->overlaps = set_with(holder->overlaps, i);
-        other->overlaps = set_with(other->overlaps, event->node);
-        violations_add(out, PROPERTY_S2,
+        holder->reported_overlaps = set_with(holder->reported_overlaps, i);
+        other->reported_overlaps = set_with(other->reported_overlaps, event->node);
+        violations_add(out, PROPERTY_SINGLE_LEADER,
                        "%s holds a lease of term %u while %s's lease runs for another %s",
                        node_name(event->node), event->term, node_name(i),
                        short_time(other->lease_us - event->t_us).data);
     }
 
-    judge_lease_within_votes(self, out);
+    check_lease_within_votes(self, out);
 }
 
 /* Judges S6 (known leader) for a heartbeat that is sent: it must keep its origin and term all the
  * way round.  Otherwise the nodes that vote for it would acknowledge something that was never
  * sent.  At its origin the term is recorded, unless the network has made this copy. */
-static void judge_heartbeat(struct judge_safety *self, const struct event *event,
+static void check_heartbeat(struct safety_checker *self, const struct event *event,
                             struct violations *out) {
-    struct term_set *announced = &self->node[event->origin].announced;
+    struct term_set *announced = &self->node[event->origin].heartbeat_terms;
     if (event->from == event->origin) {
         if (event->copy_of == 0)
             term_set_add(announced, event->term);
     } else if (!term_set_may_have(announced, event->term)) {
-        violations_add(out, PROPERTY_S6,
+        violations_add(out, PROPERTY_KNOWN_LEADER,
                        "%s passes on a heartbeat of %s in term %u, which it never sent",
                        node_name(event->from), node_name(event->origin), event->term);
     }
 }
 
 /* Judges S6 (known leader): a node follows only a leader that has sent a heartbeat in that term. */
-static void judge_follow(const struct judge_safety *self, const struct event *event,
+static void check_follow(const struct safety_checker *self, const struct event *event,
                          struct violations *out) {
     /* A leader that is no node (NODE_NONE) has announced nothing. */
     if (event->leader < NODES_MAX &&
-        term_set_has(&self->node[event->leader].announced, event->term))
+        term_set_has(&self->node[event->leader].heartbeat_terms, event->term))
         return;
-    violations_add(out, PROPERTY_S6, "%s acknowledges %s in term %u, in which it sent no heartbeat",
+    violations_add(out, PROPERTY_KNOWN_LEADER,
+                   "%s acknowledges %s in term %u, in which it sent no heartbeat",
                    node_name(event->node), node_name(event->leader), event->term);
 }
 
 /* Judges S8 (fencing) for a write that a leader sends: it needs a running lease, and its fencing
  * token is the term of that lease, whatever term the node is in by now. */
-static void judge_leader_write(struct judged_node *node, const struct event *event,
+static void check_leader_write(struct safety_checker_node *node, const struct event *event,
                                struct violations *out) {
-    term_set_add(&node->worked, event->term);
+    term_set_add(&node->write_terms, event->term);
     if (node->lease_us <= event->t_us) {
-        violations_add(out, PROPERTY_S8, "%s writes with fencing token %u without a lease",
+        violations_add(out, PROPERTY_FENCING, "%s writes with fencing token %u without a lease",
                        node_name(event->node), event->term);
     } else if (node->lease_term != event->term) {
-        violations_add(out, PROPERTY_S8,
+        violations_add(out, PROPERTY_FENCING,
                        "%s writes with fencing token %u, but its lease is of term %u",
                        node_name(event->node), event->term, node->lease_term);
     }
@@ -277,10 +283,10 @@ static void judge_leader_write(struct judged_node *node, const struct event *eve
 
 /* Judges S8 (fencing) for the resource's answer to a write.  The write must show a fencing token
  * that its node has used.  Accepted tokens never fall, and no two nodes share one. */
-static void judge_write(struct judge_safety *self, const struct event *event,
+static void check_write(struct safety_checker *self, const struct event *event,
                         struct violations *out) {
-    if (!term_set_may_have(&self->node[event->node].worked, event->term)) {
-        violations_add(out, PROPERTY_S8,
+    if (!term_set_may_have(&self->node[event->node].write_terms, event->term)) {
+        violations_add(out, PROPERTY_FENCING,
                        "%s's write shows fencing token %u, with which it never wrote",
                        node_name(event->node), event->term);
     }
@@ -288,33 +294,33 @@ static void judge_write(struct judge_safety *self, const struct event *event,
     if (!event->accepted)
         return;
 
-    const bool shared = event->term == self->fence && self->fence_node != event->node &&
+    const bool shared = event->term == self->fence_token && self->fence_node != event->node &&
                         self->fence_node != NODE_NONE && self->policy != QUORUM_NONE;
-    if (event->term >= self->fence && !shared) {
-        self->fence = event->term;
+    if (event->term >= self->fence_token && !shared) {
+        self->fence_token = event->term;
         self->fence_node = event->node;
         return;
     }
 
     struct text text = violations_add(
-        out, PROPERTY_S8, "a write with fencing token %u was accepted after one with %u",
-        event->term, self->fence);
+        out, PROPERTY_FENCING, "a write with fencing token %u was accepted after one with %u",
+        event->term, self->fence_token);
     if (shared)
         text_addf(&text, " of %s", node_name(self->fence_node));
 }
 
-void judge_safety_event(struct judge_safety *self, const struct event *event,
-                        struct violations *out) {
-    const uint8_t at = event->node;
+void safety_checker_event(struct safety_checker *self, const struct event *event,
+                          struct violations *out) {
+    const uint8_t node_id = event->node;
     out->t_us = event->t_us;
 
     /* A new clock rate moves votes and leases in cluster time.  Their VOTE and LEASE events
      * come one by one, so S5 (lease within votes) waits for the first other event. */
-    if (!set_is_empty(self->restating) &&
+    if (!set_is_empty(self->rescaling) &&
         !((event->kind == EVENT_VOTE || event->kind == EVENT_LEASE) &&
-          set_has(self->restating, at))) {
-        self->restating = SET_EMPTY;
-        judge_lease_within_votes(self, out);
+          set_has(self->rescaling, node_id))) {
+        self->rescaling = SET_EMPTY;
+        check_lease_within_votes(self, out);
     }
 
     switch (event->kind) {
@@ -322,45 +328,46 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
     case EVENT_VOTE: {
         /* A node that starts recalls its last vote, and may be bound by it again. */
         const uint8_t candidate = event->kind == EVENT_START ? event->voted_for : event->leader;
-        judge_vote(self, event, candidate, out);
+        check_vote(self, event, candidate, out);
         if (event->kind == EVENT_START)
-            end_lease(self, at);
+            end_lease(self, node_id);
         else
-            term_set_add(&self->node[at].voted_for[candidate], event->term);
+            term_set_add(&self->node[node_id].vote_terms[candidate], event->term);
 
-        self->node[at].bound_to = candidate;
-        self->node[at].vote_until_us = event->vote_until_us;
-        judge_lease_within_votes(self, out);
+        self->node[node_id].last_voted_for = candidate;
+        self->node[node_id].vote_until_us = event->vote_until_us;
+        check_lease_within_votes(self, out);
         break;
     }
     case EVENT_RELEASE:
-        self->node[at].vote_until_us = time_min(self->node[at].vote_until_us, event->t_us);
-        judge_lease_within_votes(self, out);
+        self->node[node_id].vote_until_us =
+            time_min(self->node[node_id].vote_until_us, event->t_us);
+        check_lease_within_votes(self, out);
         break;
     case EVENT_ROLE:
         /* A node that stands or leads votes for itself. */
-        judge_vote(self, event, at, out);
+        check_vote(self, event, node_id, out);
         if (event->role == ROLE_FOLLOWER)
-            end_lease(self, at);
+            end_lease(self, node_id);
         break;
     case EVENT_STOP:
-        end_lease(self, at);
+        end_lease(self, node_id);
         break;
     case EVENT_LEASE:
-        judge_lease(self, event, out);
+        check_lease(self, event, out);
         break;
     case EVENT_FOLLOW:
-        judge_follow(self, event, out);
+        check_follow(self, event, out);
         break;
     case EVENT_LEADER_WRITE:
-        judge_leader_write(&self->node[at], event, out);
+        check_leader_write(&self->node[node_id], event, out);
         break;
     case EVENT_WRITE:
-        judge_write(self, event, out);
+        check_write(self, event, out);
         break;
     case EVENT_SEND:
         if (event->message == MESSAGE_HEARTBEAT && event->origin < NODES_MAX)
-            judge_heartbeat(self, event, out);
+            check_heartbeat(self, event, out);
         break;
     case EVENT_MEMBERSHIP:
         self->members = event->members;
@@ -368,7 +375,7 @@ void judge_safety_event(struct judge_safety *self, const struct event *event,
         break;
     case EVENT_COMMAND:
         if (event->command.kind == COMMAND_DRIFT)
-            self->restating = event->command.who;
+            self->rescaling = event->command.nodes;
         break;
     default:
         break;

@@ -52,13 +52,14 @@ enum {
     TIMEOUT_WAKEUPS_MIN = 2, /* a leader wakes at least so often before its quorum can time out */
 };
 
-void judge_stability_init(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
-    *self = (struct judge_stability){
-        .leader = NODE_NONE, .prompter = NODE_NONE, .defector = NODE_NONE, .doubted_us = TIME_PAST
-    };
+void stability_checker_init(struct monitor *monitor) {
+    struct stability_checker *self = &monitor->stability;
+    *self = (struct stability_checker){ .leader = NODE_NONE,
+                                        .replying_to = NODE_NONE,
+                                        .disruptor = NODE_NONE,
+                                        .tainted_until_us = TIME_PAST };
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        self->node[i].quiet_us = self->node[i].received_us = TIME_PAST;
+        self->node[i].fault_free_since_us = self->node[i].received_us = TIME_PAST;
 }
 
 static bool is_polled(const struct monitor *monitor) {
@@ -70,94 +71,97 @@ static int64_t round_trip_us(const struct monitor *monitor) {
 }
 
 /* Returns what `delay` adds to a round trip between this node and the leader. */
-static int64_t delay_to_leader_us(const struct monitor *monitor, uint8_t at) {
+static int64_t delay_to_leader_us(const struct monitor *monitor, uint8_t node_id) {
     const uint8_t leader = monitor->stability.leader;
-    if (leader == NODE_NONE || at == leader)
+    if (leader == NODE_NONE || node_id == leader)
         return 0;
-    return monitor->state.delay_us[leader][at] + monitor->state.delay_us[at][leader];
+    return monitor->state.delay_us[leader][node_id] + monitor->state.delay_us[node_id][leader];
 }
 
 /* ---- faults ---- */
 
 /* Makes all messages of a node that are on their way doubtful. */
-static void doubt_messages(struct watched_node *node) {
-    node->doubtful = node->flying;
-    node->doubtful_id = node->last_id;
+static void taint_messages(struct stability_checker_node *node) {
+    node->tainted = node->in_flight;
+    node->last_tainted_id = node->last_id;
 }
 
 /* Lets a node begin to settle anew. */
-static void unsettle(struct monitor *monitor, uint8_t at) {
-    struct watched_node *node = &monitor->stability.node[at];
+static void unsettle(struct monitor *monitor, uint8_t node_id) {
+    struct stability_checker_node *node = &monitor->stability.node[node_id];
     node->is_settled = false;
-    node->quiet_us = monitor->state.now_us;
+    node->fault_free_since_us = monitor->state.now_us;
     node->heartbeats = 0;
     node->heartbeat_id = 0;
-    if (!set_has(monitor->stability.backers, at))
-        doubt_messages(node);
+    if (!set_has(monitor->stability.supporters, node_id))
+        taint_messages(node);
 }
 
 /* Takes note of a fault that any node may feel. */
 static void disturb_all(struct monitor *monitor) {
-    monitor->stability.backers = SET_EMPTY;
+    monitor->stability.supporters = SET_EMPTY;
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++)
         unsettle(monitor, i);
 }
 
 /* Takes note of a fault of this node, or of its link with the leader. */
-static void disturb(struct monitor *monitor, uint8_t at) {
-    struct judge_stability *self = &monitor->stability;
-    if (at == self->leader) {
+static void disturb(struct monitor *monitor, uint8_t node_id) {
+    struct stability_checker *self = &monitor->stability;
+    if (node_id == self->leader) {
         disturb_all(monitor);
         return;
     }
 
-    self->backers = set_without(self->backers, at);
-    if (!state_is_majority(&monitor->state, self->backers))
-        self->backers = SET_EMPTY;
-    unsettle(monitor, at);
+    self->supporters = set_without(self->supporters, node_id);
+    if (!state_is_majority(&monitor->state, self->supporters))
+        self->supporters = SET_EMPTY;
+    unsettle(monitor, node_id);
 }
 
 /* Is the node's clock within the allowed drift, and has it not been made to jump? */
-static bool keeps_time(const struct state *state, uint8_t at) {
-    return state_drift_is_allowed(state, at) && state->clock_offset_us[at] == 0;
+static bool has_accurate_clock(const struct state *state, uint8_t node_id) {
+    return state_drift_is_allowed(state, node_id) && state->clock_offset_us[node_id] == 0;
 }
 
 /* Does the node run, with a disk that works and a clock within the allowed drift? */
-static bool is_healthy(const struct monitor *monitor, uint8_t at) {
+static bool is_healthy(const struct monitor *monitor, uint8_t node_id) {
     const struct state *state = &monitor->state;
-    const struct judge_stability *self = &monitor->stability;
-    return state->node[at].live && !state->node[at].paused && !set_has(self->bad_disks, at) &&
-           !set_has(self->mute, at) && !state->node[at].is_restarting && keeps_time(state, at);
+    const struct stability_checker *self = &monitor->stability;
+    return state->node[node_id].live && !state->node[node_id].paused &&
+           !set_has(self->bad_disks, node_id) && !set_has(self->unresponsive, node_id) &&
+           !state->node[node_id].is_restarting && has_accurate_clock(state, node_id);
 }
 
 /* Is the node healthy, and its link with the leader at worst slow? */
-static bool is_connected(const struct monitor *monitor, uint8_t at) {
+static bool is_connected(const struct monitor *monitor, uint8_t node_id) {
     const struct state *state = &monitor->state;
     const uint8_t leader = monitor->stability.leader;
-    if (!is_healthy(monitor, at))
+    if (!is_healthy(monitor, node_id))
         return false;
 
-    if (leader == NODE_NONE || at == leader)
+    if (leader == NODE_NONE || node_id == leader)
         return true;
 
-    return !set_has(state->obstructed, at) && !set_has(state->obstructed, leader) &&
-           state_is_reliable(state, leader, at) && state_is_reliable(state, at, leader);
+    return !set_has(state->obstructed, node_id) && !set_has(state->obstructed, leader) &&
+           state_is_reliable(state, leader, node_id) && state_is_reliable(state, node_id, leader);
 }
 
 /* Is the node connected, with a delay that the timers leave room for? */
-static bool is_fault_free(const struct monitor *monitor, uint8_t at) {
-    const int64_t delay_us = delay_to_leader_us(monitor, at);
+static bool is_fault_free(const struct monitor *monitor, uint8_t node_id) {
+    const int64_t delay_us = delay_to_leader_us(monitor, node_id);
     const int64_t hops_us = 2 * monitor->state.elect.timers.hop_us;
 
-    return is_connected(monitor, at) &&
-           (delay_us == 0 || seen_timers_allow(&monitor->stability.timers, delay_us + hops_us));
+    return is_connected(monitor, node_id) &&
+           (delay_us == 0 ||
+            observed_timers_tolerate(&monitor->stability.timers, delay_us + hops_us));
 }
 
 static struct node_set nodes_where(const struct monitor *monitor,
-                                   bool (*holds)(const struct monitor *monitor, uint8_t at)) {
+                                   bool (*predicate)(const struct monitor *monitor,
+                                                     uint8_t node_id)) {
     struct node_set nodes = SET_EMPTY;
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
-        if (holds(monitor, i))
+        if (predicate(monitor, i))
             nodes = set_with(nodes, i);
     }
 
@@ -165,8 +169,8 @@ static struct node_set nodes_where(const struct monitor *monitor,
 }
 
 /* Disturbs each node in which a fault is at work, or was until this event. */
-static void note_faults(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
+static void track_faults(struct monitor *monitor) {
+    struct stability_checker *self = &monitor->stability;
     const struct node_set before = self->faulty;
     self->faulty = SET_EMPTY;
 
@@ -175,34 +179,35 @@ static void note_faults(struct monitor *monitor) {
             self->faulty = set_with(self->faulty, i);
 
         const int64_t delay_us = delay_to_leader_us(monitor, i);
-        if (set_has(set_or(before, self->faulty), i) || delay_us != self->node[i].delay_us)
+        if (set_has(set_union(before, self->faulty), i) || delay_us != self->node[i].delay_us)
             disturb(monitor, i);
         self->node[i].delay_us = delay_us;
 
-        if (!keeps_time(&monitor->state, i) && self->leader != NODE_NONE &&
+        if (!has_accurate_clock(&monitor->state, i) && self->leader != NODE_NONE &&
             !set_has(self->voters, self->leader))
             disturb_all(monitor);
     }
 }
 
 static void on_command(struct monitor *monitor, const struct command *command) {
-    struct judge_stability *self = &monitor->stability;
-    const bool asks_leader = self->leader == NODE_NONE || set_has(command->who, self->leader);
+    struct stability_checker *self = &monitor->stability;
+    const bool targets_leader = self->leader == NODE_NONE || set_has(command->nodes, self->leader);
     if (command_disturbs(command))
-        self->commanded_us = monitor->state.now_us;
+        self->last_command_us = monitor->state.now_us;
 
     if (command->kind == COMMAND_DISK) {
-        self->bad_disks = command_is_fault(command) ? set_or(self->bad_disks, command->who)
-                                                    : set_minus(self->bad_disks, command->who);
+        self->bad_disks = command_is_fault(command) ? set_union(self->bad_disks, command->nodes)
+                                                    : set_minus(self->bad_disks, command->nodes);
     } else if (command_info_of(command)->shape == SHAPE_PAIR) {
         /* It strikes the link of two nodes once, and leaves nothing in the state. */
         disturb(monitor, command->from);
         disturb(monitor, command->to);
     } else if (command->kind == COMMAND_SHUTDOWN) {
-        self->mute = set_or(self->mute, command->who);
-    } else if (command->kind == COMMAND_TELL || (command->kind == COMMAND_RESIGN && asks_leader)) {
+        self->unresponsive = set_union(self->unresponsive, command->nodes);
+    } else if (command->kind == COMMAND_TELL ||
+               (command->kind == COMMAND_RESIGN && targets_leader)) {
         /* It is not known what a message means, nor when a program will act on it. */
-        self->is_excused = true;
+        self->is_exempt = true;
         disturb_all(monitor);
     }
 }
@@ -210,28 +215,29 @@ static void on_command(struct monitor *monitor, const struct command *command) {
 /* ---- messages ---- */
 
 /* Is a message that this node sends now free of any fault's effect? */
-static bool is_trusted(const struct judge_stability *self, uint8_t at) {
-    if (at == self->leader)
-        return !self->is_excused;
-    return self->node[at].is_settled || set_has(self->backers, at);
+static bool is_trusted(const struct stability_checker *self, uint8_t node_id) {
+    if (node_id == self->leader)
+        return !self->is_exempt;
+    return self->node[node_id].is_settled || set_has(self->supporters, node_id);
 }
 
 static void on_send(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
-    struct watched_node *sender = &self->node[event->from], *receiver = &self->node[event->to];
-    sender->flying++;
+    struct stability_checker *self = &monitor->stability;
+    struct stability_checker_node *sender = &self->node[event->from],
+                                  *receiver = &self->node[event->to];
+    sender->in_flight++;
     sender->last_id = event->id;
-    sender->is_loyal &= sender->received_us == event->t_us;
+    sender->is_passive_follower &= sender->received_us == event->t_us;
     if (!is_trusted(self, event->from))
-        doubt_messages(sender);
-    if (event->from != self->leader || event->to == self->prompter)
+        taint_messages(sender);
+    if (event->from != self->leader || event->to == self->replying_to)
         return;
 
     receiver->gets_heartbeats = true;
-    const int64_t apart_us =
+    const int64_t min_gap_us =
         round_trip_us(monitor) + monitor->state.delay_us[event->to][event->from];
     const bool is_next =
-        receiver->heartbeats == 0 || event->t_us >= receiver->heartbeat_us + apart_us;
+        receiver->heartbeats == 0 || event->t_us >= receiver->heartbeat_us + min_gap_us;
     if (receiver->heartbeat_id == 0 && is_next) {
         receiver->heartbeat_id = event->id;
         receiver->heartbeat_us = event->t_us;
@@ -240,11 +246,12 @@ static void on_send(struct monitor *monitor, const struct event *event) {
 
 /* Takes note of a message that was delivered or dropped. */
 static void on_arrival(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
-    struct watched_node *sender = &self->node[event->from], *receiver = &self->node[event->to];
-    const bool is_doubtful = event->id <= sender->doubtful_id && sender->doubtful > 0;
-    sender->flying -= sender->flying > 0;
-    sender->doubtful -= is_doubtful;
+    struct stability_checker *self = &monitor->stability;
+    struct stability_checker_node *sender = &self->node[event->from],
+                                  *receiver = &self->node[event->to];
+    const bool is_tainted = event->id <= sender->last_tainted_id && sender->tainted > 0;
+    sender->in_flight -= sender->in_flight > 0;
+    sender->tainted -= is_tainted;
 
     if (event->kind == EVENT_DROP) {
         if (event->from == self->leader || event->to == self->leader)
@@ -255,10 +262,10 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
     receiver->sender = event->from;
     receiver->received_us = event->t_us;
     if (event->to == self->leader)
-        self->prompter = event->from;
-    if (is_doubtful) {
-        self->doubted_us =
-            time_max(self->doubted_us, event->t_us + round_trip_us(monitor) + receiver->delay_us);
+        self->replying_to = event->from;
+    if (is_tainted) {
+        self->tainted_until_us = time_max(
+            self->tainted_until_us, event->t_us + round_trip_us(monitor) + receiver->delay_us);
         receiver->may_hold_votes |= !receiver->is_settled;
     }
 
@@ -271,8 +278,8 @@ static void on_arrival(struct monitor *monitor, const struct event *event) {
 /* ---- who backs the leader ---- */
 
 /* Begins to watch whoever leads now, if that has changed. */
-static void watch_leader(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
+static void track_leader(struct monitor *monitor) {
+    struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
     const uint8_t leader = state_leader(state, state->now_us);
     if (leader == self->leader)
@@ -280,31 +287,33 @@ static void watch_leader(struct monitor *monitor) {
 
     /* A message that was told while nobody led excuses the next leader. */
     if (self->leader != NODE_NONE && !set_has(state_claimants(state), self->leader))
-        self->is_excused = false;
+        self->is_exempt = false;
 
     self->leader = leader;
-    self->prompter = self->defector = NODE_NONE;
+    self->replying_to = self->disruptor = NODE_NONE;
     self->elected_us = state->now_us;
     self->wakeups = 0;
     disturb_all(monitor);
     for (uint8_t i = 0; i < state->elect.nodes; i++)
-        self->node[i].gets_heartbeats = self->node[i].is_loyal = false;
+        self->node[i].gets_heartbeats = self->node[i].is_passive_follower = false;
 }
 
 /* Does the node follow the leader in its term, as far as it reports such things? */
-static bool follows_leader(const struct monitor *monitor, uint8_t at) {
+static bool follows_leader(const struct monitor *monitor, uint8_t node_id) {
     const uint8_t leader = monitor->stability.leader;
-    const struct state_node *node = &monitor->state.node[at];
-    const struct node_set *with = monitor->state.voters.with;
-    const bool only_votes = set_has(set_or(with[STANDING_STORE], with[STANDING_WITNESS]), at);
-    const bool names_none = node->silent || (only_votes && node->follows == NODE_NONE);
+    const struct state_node *node = &monitor->state.node[node_id];
+    const struct node_set *with = monitor->state.voters.by_status;
+    const bool only_votes =
+        set_has(set_union(with[VOTER_STATUS_STORE], with[VOTER_STATUS_WITNESS]), node_id);
+    const bool reports_no_leader =
+        node->reports_no_leader || (only_votes && node->follows == NODE_NONE);
 
-    return node->role == ROLE_FOLLOWER && (names_none || node->follows == leader) &&
+    return node->role == ROLE_FOLLOWER && (reports_no_leader || node->follows == leader) &&
            !term_is_newer(node->term, monitor->state.node[leader].term);
 }
 
 /* Has a follower been without a fault for long enough? */
-static bool has_settled(const struct monitor *monitor, const struct watched_node *node) {
+static bool has_settled(const struct monitor *monitor, const struct stability_checker_node *node) {
     const struct state *state = &monitor->state;
     if (node->gets_heartbeats || node->delay_us > 0)
         return node->heartbeats >= SETTLING_HEARTBEATS;
@@ -314,16 +323,17 @@ static bool has_settled(const struct monitor *monitor, const struct watched_node
     const int64_t needed_us = is_polled(monitor)
                                   ? timers->vote_timeout_us
                                   : time_max(SETTLING_HOPS * timers->hop_us, US_PER_S);
-    return node->quiet_us == TIME_PAST || state->now_us >= node->quiet_us + needed_us;
+    return node->fault_free_since_us == TIME_PAST ||
+           state->now_us >= node->fault_free_since_us + needed_us;
 }
 
 /* Brings each node's is_settled up to date, and returns the settled ones with the leader. */
 static struct node_set settle(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
+    struct stability_checker *self = &monitor->stability;
     struct node_set settled = set_of(self->leader);
 
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++) {
-        struct watched_node *node = &self->node[i];
+        struct stability_checker_node *node = &self->node[i];
         if (i == self->leader || !is_fault_free(monitor, i))
             continue;
 
@@ -342,28 +352,28 @@ static struct node_set settle(struct monitor *monitor) {
 }
 
 /* Can a fault of the past still have an effect through a node that is not among the settled? */
-static bool is_in_doubt(const struct monitor *monitor, struct node_set settled) {
-    const struct judge_stability *self = &monitor->stability;
+static bool may_be_tainted(const struct monitor *monitor, struct node_set settled) {
+    const struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
     const struct node_set rest =
-        set_minus(set_and(state_live(state), state_voters(state)), settled);
+        set_minus(set_intersect(state_live(state), state_voters(state)), settled);
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (self->node[i].doubtful > 0)
+        if (self->node[i].tainted > 0)
             return true;
         /* What polled nodes tell each other cannot be seen. */
         if (set_has(rest, i) && (self->node[i].may_hold_votes || is_polled(monitor)))
             return true;
     }
 
-    return state->now_us < self->doubted_us;
+    return state->now_us < self->tainted_until_us;
 }
 
 /* Makes the settled nodes backers, if they are a majority and nothing is in doubt. */
-static void add_backers(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
+static void add_supporters(struct monitor *monitor) {
+    struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
-    if (self->leader == NODE_NONE || self->is_excused || !is_healthy(monitor, self->leader))
+    if (self->leader == NODE_NONE || self->is_exempt || !is_healthy(monitor, self->leader))
         return;
 
     /* A leader that has been removed is to go. */
@@ -371,17 +381,17 @@ static void add_backers(struct monitor *monitor) {
         return;
 
     const struct node_set settled = settle(monitor);
-    if (!state_is_majority(state, settled) || is_in_doubt(monitor, settled))
+    if (!state_is_majority(state, settled) || may_be_tainted(monitor, settled))
         return;
 
-    if (set_is_empty(self->backers)) {
-        self->backed_us = state->now_us;
+    if (set_is_empty(self->supporters)) {
+        self->supported_since_us = state->now_us;
         self->term = state->node[self->leader].term;
         self->absent = state_down(state);
     }
 
-    self->backers = set_or(self->backers, settled);
-    self->was_judged = true;
+    self->supporters = set_union(self->supporters, settled);
+    self->was_checked = true;
 }
 
 /* ---- a leader that has no backers yet ---- */
@@ -389,31 +399,31 @@ static void add_backers(struct monitor *monitor) {
 /* Returns the leader and those of `eligible` that are in its term, if they are a majority and no
  * fault has begun or ended in that term.  Otherwise returns the empty set. */
 static struct node_set term_majority(const struct monitor *monitor, struct node_set eligible) {
-    const struct judge_stability *self = &monitor->stability;
+    const struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
-    const struct watched_node *leader = &self->node[self->leader];
-    if (self->is_excused || leader->term == TERM_NONE || leader->term_us <= self->commanded_us)
+    const struct stability_checker_node *leader = &self->node[self->leader];
+    if (self->is_exempt || leader->term == TERM_NONE || leader->term_us <= self->last_command_us)
         return SET_EMPTY;
 
     struct node_set voters = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        const struct watched_node *node = &self->node[i];
-        const bool follows = node->is_loyal || state->node[i].role == ROLE_FOLLOWER;
+        const struct stability_checker_node *node = &self->node[i];
+        const bool follows = node->is_passive_follower || state->node[i].role == ROLE_FOLLOWER;
         if (set_has(eligible, i) && node->term == leader->term && (follows || i == self->leader))
             voters = set_with(voters, i);
     }
 
-    const bool has_leader = set_has(set_and(voters, state_participants(state)), self->leader);
+    const bool has_leader = set_has(set_intersect(voters, state_participants(state)), self->leader);
     return has_leader && state_is_majority(state, voters) ? voters : SET_EMPTY;
 }
 
 /* Call when the leader steps down on its own timer.  No late vote is to blame for that, so its
  * voters back it although they have not settled. */
-static void back_by_voters(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
-    self->backers = term_majority(monitor, nodes_where(monitor, is_fault_free));
-    self->backed_us = self->node[self->leader].term_us;
-    self->was_judged |= !set_is_empty(self->backers);
+static void use_voters_as_supporters(struct monitor *monitor) {
+    struct stability_checker *self = &monitor->stability;
+    self->supporters = term_majority(monitor, nodes_where(monitor, is_fault_free));
+    self->supported_since_us = self->node[self->leader].term_us;
+    self->was_checked |= !set_is_empty(self->supporters);
 }
 
 /* A lease may be much shorter than an election timeout. */
@@ -422,9 +432,9 @@ static bool is_lease_expiring(const struct monitor *monitor) {
 }
 
 /* Is the node handling a message that cannot justify an end of the leader's term? */
-static bool handles_harmless_message(const struct monitor *monitor, uint8_t at) {
-    const struct judge_stability *self = &monitor->stability;
-    const struct watched_node *node = &self->node[at];
+static bool handles_harmless_message(const struct monitor *monitor, uint8_t node_id) {
+    const struct stability_checker *self = &monitor->stability;
+    const struct stability_checker_node *node = &self->node[node_id];
     if (node->received_us != monitor->state.now_us || is_lease_expiring(monitor))
         return false;
 
@@ -442,64 +452,64 @@ static bool handles_harmless_message(const struct monitor *monitor, uint8_t at) 
 
 /* Checks why the leader has stepped down into `term`. */
 static void check_step_down(struct monitor *monitor, uint32_t term) {
-    struct judge_stability *self = &monitor->stability;
-    const struct watched_node *leader = &self->node[self->leader];
+    struct stability_checker *self = &monitor->stability;
+    const struct stability_checker_node *leader = &self->node[self->leader];
     const char *name = node_name(self->leader);
 
     /* A program may notice on any input that its check-quorum timeout has passed. */
     const bool may_have_timed_out = term == leader->term && self->wakeups >= TIMEOUT_WAKEUPS_MIN;
 
-    if (self->timers.node[self->leader].is_woken) {
+    if (self->timers.node[self->leader].timer_fired) {
         if (term == leader->term)
-            back_by_voters(monitor);
+            use_voters_as_supporters(monitor);
     } else if (!may_have_timed_out && handles_harmless_message(monitor, self->leader)) {
-        self->was_judged = true;
-        violations_add(&monitor->found, PROPERTY_L3,
+        self->was_checked = true;
+        violations_add(&monitor->found, PROPERTY_STABILITY,
                        "%s stopped leading after a message from %s, although it had a majority "
                        "and no other node had a later term",
                        name, node_name(leader->sender));
-    } else if (self->defector != NODE_NONE && term == self->node[self->defector].term) {
-        self->was_judged = true;
-        violations_add(&monitor->found, PROPERTY_L3,
+    } else if (self->disruptor != NODE_NONE && term == self->node[self->disruptor].term) {
+        self->was_checked = true;
+        violations_add(&monitor->found, PROPERTY_STABILITY,
                        "%s stopped leading because its follower %s started a new term without "
                        "having timed out",
-                       name, node_name(self->defector));
+                       name, node_name(self->disruptor));
     }
 }
 
-static void note_term(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
-    struct watched_node *node = &self->node[event->node];
+static void track_term(struct monitor *monitor, const struct event *event) {
+    struct stability_checker *self = &monitor->stability;
+    struct stability_checker_node *node = &self->node[event->node];
 
-    if (event->node == self->leader && event->role != ROLE_LEADER && set_is_empty(self->backers))
+    if (event->node == self->leader && event->role != ROLE_LEADER && set_is_empty(self->supporters))
         check_step_down(monitor, event->term);
-    else if (node->is_loyal && event->role == ROLE_CANDIDATE &&
+    else if (node->is_passive_follower && event->role == ROLE_CANDIDATE &&
              term_is_newer(event->term, node->term) &&
              handles_harmless_message(monitor, event->node))
-        self->defector = event->node;
+        self->disruptor = event->node;
 
     if (event->term != node->term) {
         node->term = event->term;
         node->term_us = event->t_us;
-        node->is_loyal = false;
+        node->is_passive_follower = false;
     }
 }
 
 /* A node that names the leader before a heartbeat can have arrived has only voted for it. */
 static void on_follow(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
+    struct stability_checker *self = &monitor->stability;
     const uint8_t leader = self->leader;
 
-    self->node[event->node].is_loyal =
+    self->node[event->node].is_passive_follower =
         leader != NODE_NONE && event->leader == leader && event->node != leader &&
         event->term == self->node[leader].term &&
         event->t_us > self->elected_us + monitor->state.delay_us[leader][event->node];
 }
 
-static void on_alarm(struct judge_stability *self, uint8_t at) {
-    self->node[at].received_us = TIME_PAST;
-    if (at == self->leader) {
-        self->prompter = NODE_NONE;
+static void on_alarm(struct stability_checker *self, uint8_t node_id) {
+    self->node[node_id].received_us = TIME_PAST;
+    if (node_id == self->leader) {
+        self->replying_to = NODE_NONE;
         self->wakeups++;
     }
 }
@@ -509,11 +519,11 @@ static void on_alarm(struct judge_stability *self, uint8_t at) {
 /* A node that was down when the backing began may have stored a later term that it had rightly
  * begun.  Its first report tells. */
 static void on_role(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
+    struct stability_checker *self = &monitor->stability;
     if (is_polled(monitor)) {
-        const bool is_mute = role_is_unanswered(event->role_name);
-        self->mute =
-            is_mute ? set_with(self->mute, event->node) : set_without(self->mute, event->node);
+        const bool is_unresponsive = role_is_unresponsive(event->role_name);
+        self->unresponsive = is_unresponsive ? set_with(self->unresponsive, event->node)
+                                             : set_without(self->unresponsive, event->node);
     }
 
     if (!set_has(self->absent, event->node) || event->term == TERM_NONE)
@@ -525,12 +535,12 @@ static void on_role(struct monitor *monitor, const struct event *event) {
 }
 
 static void on_start(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
+    struct stability_checker *self = &monitor->stability;
     const bool is_absent = set_has(self->absent, event->node);
 
     /* While the leader had backers, the node can have stored nothing that deposes it rightly. */
     self->node[event->node].may_hold_votes =
-        event->revived && (is_absent || set_is_empty(self->backers));
+        event->revived && (is_absent || set_is_empty(self->supporters));
     if (is_polled(monitor) && is_absent)
         disturb_all(monitor);
 }
@@ -539,7 +549,7 @@ static void on_start(struct monitor *monitor, const struct event *event) {
 
 /* Writes how the leader has lost its place.  Returns false if it has not. */
 static bool describe_loss(const struct monitor *monitor, struct text *out) {
-    const struct judge_stability *self = &monitor->stability;
+    const struct stability_checker *self = &monitor->stability;
     const struct state *state = &monitor->state;
     const char *leader = node_name(self->leader);
     if (state->node[self->leader].role != ROLE_LEADER) {
@@ -549,14 +559,14 @@ static bool describe_loss(const struct monitor *monitor, struct text *out) {
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *node = &state->node[i];
-        const bool backs = set_has(self->backers, i);
+        const bool is_supporter = set_has(self->supporters, i);
         if (i == self->leader)
             continue;
 
-        if (state_leads(state, i, state->now_us) &&
-            (backs || term_is_newer(node->term, state->node[self->leader].term)))
+        if (state_is_leader(state, i, state->now_us) &&
+            (is_supporter || term_is_newer(node->term, state->node[self->leader].term)))
             text_addf(out, "%s leads instead of %s", node_name(i), leader);
-        else if (backs && node->follows != self->leader && node->follows != i &&
+        else if (is_supporter && node->follows != self->leader && node->follows != i &&
                  node->follows < state->elect.nodes)
             text_addf(out, "%s follows %s instead of %s", node_name(i), node_name(node->follows),
                       leader);
@@ -569,8 +579,8 @@ static bool describe_loss(const struct monitor *monitor, struct text *out) {
 }
 
 /* If the lease runs out, any delay may be to blame. */
-static void excuse_late_renewal(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
+static void exempt_late_renewal(struct monitor *monitor) {
+    struct stability_checker *self = &monitor->stability;
     if (!is_lease_expiring(monitor))
         return;
 
@@ -580,29 +590,29 @@ static void excuse_late_renewal(struct monitor *monitor) {
     }
 }
 
-static void judge_leader(struct monitor *monitor) {
-    struct judge_stability *self = &monitor->stability;
+static void check_leader(struct monitor *monitor) {
+    struct stability_checker *self = &monitor->stability;
     struct text loss = text_local(60);
     if (!describe_loss(monitor, &loss))
         return;
 
-    excuse_late_renewal(monitor);
-    if (set_is_empty(self->backers))
+    exempt_late_renewal(monitor);
+    if (set_is_empty(self->supporters))
         return;
 
     /* While the leader still claims its place, the sentence begins with another node. */
     const bool still_claims = monitor->state.node[self->leader].role == ROLE_LEADER;
-    violations_add(&monitor->found, PROPERTY_L3,
+    violations_add(&monitor->found, PROPERTY_STABILITY,
                    "%s, although %s had reached a majority without a fault for %s (%s)", loss.data,
                    still_claims ? node_name(self->leader) : "it",
-                   short_time(monitor->state.now_us - self->backed_us).data,
-                   short_names(self->backers).data);
+                   short_time(monitor->state.now_us - self->supported_since_us).data,
+                   short_names(self->supporters).data);
     disturb_all(monitor);
 }
 
 /* Takes note of what the event says about faults and messages. */
-static void note_event(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
+static void track_event(struct monitor *monitor, const struct event *event) {
+    struct stability_checker *self = &monitor->stability;
     const bool is_message =
         event->kind == EVENT_SEND || event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
 
@@ -620,7 +630,7 @@ static void note_event(struct monitor *monitor, const struct event *event) {
         on_command(monitor, &event->command);
     } else if (event->kind == EVENT_ROLE) {
         on_role(monitor, event);
-        note_term(monitor, event);
+        track_term(monitor, event);
     } else if (event->kind == EVENT_START) {
         on_start(monitor, event);
     } else if (event->kind == EVENT_CLOCK) {
@@ -634,37 +644,38 @@ static void note_event(struct monitor *monitor, const struct event *event) {
 
 /* A cluster is ready when it has formed, so nothing is left to settle. */
 static void on_ready(struct monitor *monitor) {
-    watch_leader(monitor);
+    track_leader(monitor);
     for (uint8_t i = 0; i < monitor->state.elect.nodes; i++)
-        monitor->stability.node[i].quiet_us = TIME_PAST;
+        monitor->stability.node[i].fault_free_since_us = TIME_PAST;
 }
 
-void judge_stability_event(struct monitor *monitor, const struct event *event) {
-    struct judge_stability *self = &monitor->stability;
+void stability_checker_event(struct monitor *monitor, const struct event *event) {
+    struct stability_checker *self = &monitor->stability;
     if (!monitor->header.programs.stable)
         return;
 
-    note_event(monitor, event);
+    track_event(monitor, event);
     if (!is_polled(monitor))
-        seen_timers_event(&self->timers, &monitor->state, nodes_where(monitor, is_healthy), event);
+        observed_timers_event(&self->timers, &monitor->state, nodes_where(monitor, is_healthy),
+                              event);
     if (event->kind == EVENT_READY)
         on_ready(monitor);
     if (!state_is_ready(&monitor->state))
         return;
 
-    note_faults(monitor);
-    if (!set_is_empty(self->backers))
-        judge_leader(monitor);
-    if (set_is_empty(self->backers))
-        watch_leader(monitor);
-    add_backers(monitor);
+    track_faults(monitor);
+    if (!set_is_empty(self->supporters))
+        check_leader(monitor);
+    if (set_is_empty(self->supporters))
+        track_leader(monitor);
+    add_supporters(monitor);
 
-    if (self->leader != NODE_NONE && state_leads(&monitor->state, self->leader, event->t_us))
-        self->lease_us = monitor->state.node[self->leader].lease_us;
+    if (self->leader != NODE_NONE && state_is_leader(&monitor->state, self->leader, event->t_us))
+        self->lease_us = monitor->state.node[self->leader].lease_until_us;
 }
 
-enum unjudged_reason judge_stability_unjudged(const struct monitor *monitor) {
+enum unchecked_reason stability_checker_unchecked(const struct monitor *monitor) {
     if (!monitor->header.programs.stable)
-        return UNJUDGED_STABLE;
-    return monitor->stability.was_judged ? UNJUDGED_NOT : UNJUDGED_UNSETTLED;
+        return UNCHECKED_NEEDS_STABLE;
+    return monitor->stability.was_checked ? UNCHECKED_NONE : UNCHECKED_UNSETTLED;
 }

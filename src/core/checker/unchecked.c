@@ -7,39 +7,39 @@
 #include "core/trace/property.h"
 
 static const char *const reasons[] = {
-#define X(symbol, words) [UNJUDGED_##symbol] = (words),
-    UNJUDGED_REASONS(X)
+#define X(symbol, text) [UNCHECKED_##symbol] = (text),
+    UNCHECKED_REASONS(X)
 #undef X
 };
 
-const char *unjudged_reason(enum unjudged_reason why) {
-    REQUIRE(why != UNJUDGED_NOT && why < UNJUDGED_OWN);
-    return reasons[why];
+const char *unchecked_reason(enum unchecked_reason reason) {
+    REQUIRE(reason != UNCHECKED_NONE && reason < UNCHECKED_CUSTOM);
+    return reasons[reason];
 }
 
-const char *unjudged_words(const struct unjudged *self, enum unjudged_reason why) {
-    return why == UNJUDGED_OWN ? self->own->words : unjudged_reason(why);
+const char *unchecked_text(const struct unchecked *self, enum unchecked_reason reason) {
+    return reason == UNCHECKED_CUSTOM ? self->custom->text : unchecked_reason(reason);
 }
 
-bool unjudged_any(const struct unjudged *self, uint64_t wanted) {
-    const bool all = (wanted >> PROPERTY_COUNT & 1) != 0;
+bool unchecked_any(const struct unchecked *self, uint64_t required) {
+    const bool all = (required >> PROPERTY_COUNT & 1) != 0;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (self->why[i] != UNJUDGED_NOT && (all || (wanted >> i & 1) != 0))
+        if (self->reason[i] != UNCHECKED_NONE && (all || (required >> i & 1) != 0))
             return true;
     }
     return false;
 }
 
-void unjudged_describe_reason(const struct unjudged *self, enum unjudged_reason why,
-                              struct text *out) {
+void unchecked_describe_reason(const struct unchecked *self, enum unchecked_reason reason,
+                               struct text *out) {
     bool any = false;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if (self->why[i] != why)
+        if (self->reason[i] != reason)
             continue;
         text_addf(out, "%s%s", any ? ", " : "", property_title(i));
         any = true;
     }
 
     if (any)
-        text_addf(out, ": %s", unjudged_words(self, why));
+        text_addf(out, ": %s", unchecked_text(self, reason));
 }

@@ -20,10 +20,11 @@
 /* ---- the verdict ---- */
 
 /* Returns a bit for each property that was not judged for this reason. */
-static uint64_t with_reason(const struct unjudged *unjudged, enum unjudged_reason why) {
+static uint64_t properties_with_reason(const struct unchecked *unchecked,
+                                       enum unchecked_reason reason) {
     uint64_t bits = 0;
     for (enum property i = 0; i < PROPERTY_COUNT; i++)
-        bits |= (uint64_t)(unjudged->why[i] == why) << i;
+        bits |= (uint64_t)(unchecked->reason[i] == reason) << i;
     return bits;
 }
 
@@ -33,28 +34,29 @@ static enum run_cause find_cause(const struct verdict *self, const struct monito
         return CAUSE_INTERRUPTED;
 
     /* More patience would not undo a split brain. */
-    if (has_failed && self->failure.is_violation && self->failure.property == PROPERTY_S2)
+    if (has_failed && self->failure.is_violation &&
+        self->failure.property == PROPERTY_SINGLE_LEADER)
         return CAUSE_VIOLATION;
-    if (self->gave_up[0] != '\0' && (!monitor->has_error || self->exit == EXIT_HOLDS))
+    if (self->gave_up[0] != '\0' && (!monitor->has_error || self->exit == EXIT_PASS))
         return CAUSE_GAVE_UP;
     if (has_failed)
         return self->failure.is_violation ? CAUSE_VIOLATION : CAUSE_EXPECTATION;
 
-    if (self->exit == EXIT_INCONCLUSIVE && monitor->is_in_doubt)
+    if (self->exit == EXIT_INCONCLUSIVE && monitor->is_failure_uncertain)
         return CAUSE_BUSY_MACHINE;
     if (self->exit == EXIT_INCONCLUSIVE && self->counts.commands_failed > 0)
-        return CAUSE_UNPLAYABLE;
-    if (self->exit != EXIT_HOLDS)
+        return CAUSE_UNEXECUTABLE;
+    if (self->exit != EXIT_PASS)
         return CAUSE_ERROR;
 
-    if (unjudged_any(&self->unjudged, self->required))
+    if (unchecked_any(&self->unchecked, self->required))
         return CAUSE_NOT_CHECKED;
     if (self->counts.expectations_unreached > 0)
         return CAUSE_ENDED_EARLY;
 
     const bool has_evidence =
         self->counts.expectations_met > 0 || self->summary.leadership != LEADERSHIP_NEVER;
-    return has_evidence ? CAUSE_HELD : CAUSE_NO_LEADER;
+    return has_evidence ? CAUSE_PASSED : CAUSE_NO_LEADER;
 }
 
 struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_t required) {
@@ -64,7 +66,7 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_
         .failure = monitor->main_failure,
         .counts = monitor->verdict,
         .summary = summary_of(state, now_us),
-        .unjudged = monitor_unjudged(monitor, now_us),
+        .unchecked = monitor_unchecked(monitor, now_us),
         .subject = state->subject,
         .has_started = state_is_ready(state),
         .has_expected_violation = monitor->has_expected_violation,
@@ -75,27 +77,27 @@ struct verdict verdict_of(const struct monitor *monitor, int64_t now_us, uint64_
 
     text_copy(self.gave_up, sizeof self.gave_up, monitor->gave_up);
     self.has_store = summary_of_store(state, now_us, &self.store);
-    self.summary.machine_busy |= monitor->is_in_doubt;
-    for (int i = 0; i < SUMMARY_TIMES; i++)
+    self.summary.machine_busy |= monitor->is_failure_uncertain;
+    for (int i = 0; i < SUMMARY_TIME_METRIC_COUNT; i++)
         self.summary.machine_busy |= self.store.is_busy[i];
     for (int i = 0; i < PROPERTY_COUNT; i++)
-        self.has_violation |= state->broken[i] > 0;
+        self.has_violation |= state->violation_counts[i] > 0;
 
-    self.required = required | with_reason(&self.unjudged, UNJUDGED_UNSTARTED);
-    if (self.unjudged.own != NULL && self.unjudged.own->forbids_pass)
-        self.required |= with_reason(&self.unjudged, UNJUDGED_OWN);
+    self.required = required | properties_with_reason(&self.unchecked, UNCHECKED_NOT_STARTED);
+    if (self.unchecked.custom != NULL && self.unchecked.custom->forbids_pass)
+        self.required |= properties_with_reason(&self.unchecked, UNCHECKED_CUSTOM);
 
     self.cause = find_cause(&self, monitor);
-    if (self.cause != CAUSE_HELD && self.exit == EXIT_HOLDS)
+    if (self.cause != CAUSE_PASSED && self.exit == EXIT_PASS)
         self.exit = EXIT_INCONCLUSIVE;
     return self;
 }
 
 /* ---- words ---- */
 
-const char *verdict_word(int exit) {
+const char *verdict_label(int exit) {
     switch (exit) {
-    case EXIT_HOLDS:
+    case EXIT_PASS:
         return "PASS";
     case EXIT_VIOLATED:
         return "FAIL";
@@ -107,34 +109,34 @@ const char *verdict_word(int exit) {
 }
 
 /* Returns what a violation of the property means. */
-static const char *usual_breach(enum property property) {
-    static const char *const breaches[PROPERTY_COUNT] = {
-        [PROPERTY_S1] = "two nodes led in the same term",
-        [PROPERTY_S2] = "two nodes were leader at the same time",
-        [PROPERTY_S3] = "a node voted twice, or a term went backwards",
-        [PROPERTY_S4] = "a node led without the votes of a quorum",
-        [PROPERTY_S5] = "a lease outlasted the votes for it",
-        [PROPERTY_S6] = "a node followed one that was not the leader",
-        [PROPERTY_S7] = "a message did what the network does not allow",
-        [PROPERTY_S8] = "fencing did not stop a stale write",
-        [PROPERTY_L1] = "the cluster did not recover in time",
-        [PROPERTY_L2] = "the first election took too long",
-        [PROPERTY_L3] = "a healthy leader was disturbed",
-        [PROPERTY_N1] = "a node's program failed",
-        [PROPERTY_O1] = "an outage was longer than the limit",
+static const char *default_violation_text(enum property property) {
+    static const char *const texts[PROPERTY_COUNT] = {
+        [PROPERTY_ELECTION_SAFETY] = "two nodes led in the same term",
+        [PROPERTY_SINGLE_LEADER] = "two nodes were leader at the same time",
+        [PROPERTY_VOTE_AND_TERM] = "a node voted twice, or a term went backwards",
+        [PROPERTY_QUORUM_CERTIFICATE] = "a node led without the votes of a quorum",
+        [PROPERTY_LEASE_WITHIN_VOTES] = "a lease outlasted the votes for it",
+        [PROPERTY_KNOWN_LEADER] = "a node followed one that was not the leader",
+        [PROPERTY_CHANNEL] = "a message did what the network does not allow",
+        [PROPERTY_FENCING] = "fencing did not stop a stale write",
+        [PROPERTY_RECOVERY] = "the cluster did not recover in time",
+        [PROPERTY_FIRST_ELECTION] = "the first election took too long",
+        [PROPERTY_STABILITY] = "a healthy leader was disturbed",
+        [PROPERTY_NODE_PROTOCOL] = "a node's program failed",
+        [PROPERTY_DOWNTIME_LIMIT] = "an outage was longer than the limit",
     };
     /* A property without a sentence of its own has the label of its row. */
-    return breaches[property] != NULL ? breaches[property] : property_info(property)->breach;
+    return texts[property] != NULL ? texts[property] : property_info(property)->violation_label;
 }
 
-uint64_t verdict_expectations(const struct trace_verdict *counts) {
+uint64_t verdict_expectation_count(const struct trace_verdict *counts) {
     return counts->expectations_met + counts->expectations_failed - counts->commands_failed +
            counts->expectations_unreached;
 }
 
 void verdict_describe_expectations(const struct trace_verdict *counts, struct text *out) {
     text_addf(out, "%" PRIu64 " of %" PRIu64 " expectations met", counts->expectations_met,
-              verdict_expectations(counts));
+              verdict_expectation_count(counts));
     if (counts->expectations_unreached > 0)
         text_addf(out, ", %" PRIu64 " not reached", counts->expectations_unreached);
 }
@@ -162,12 +164,12 @@ static void describe_expectation(const struct verdict *self, const char *file, s
 static void describe_outage(const struct verdict *self, struct text *out) {
     const struct summary *summary = &self->summary;
     const int64_t limit_us = self->max_downtime_us;
-    const struct short_text length = summary_time(summary->longest.length_us);
+    const struct short_text length = summary_time(summary->longest_outage.length_us);
     const struct short_text limit = summary_time(limit_us);
     if (summary->leadership == LEADERSHIP_NEVER)
         text_addf(out, "no first leader was elected within %s",
                   summary_time(self->first_leader_due_us).data);
-    else if (summary->longest.length_us <= limit_us)
+    else if (summary->longest_outage.length_us <= limit_us)
         text_add(out, "the cluster did not elect its first leader in time");
     else if (text_equal(length.data, limit.data))
         text_addf(out, "an outage lasted longer than the limit of %s", limit.data);
@@ -180,26 +182,27 @@ static void describe_failure(const struct verdict *self, const char *file, struc
     const struct summary *summary = &self->summary;
     const struct main_failure *failure = &self->failure;
     const enum property property = (enum property)failure->property;
-    const struct subject_judge *judges = subject_judge_of(self->subject);
+    const struct subject_checker *checker = subject_checker_of(self->subject);
 
     if (!failure->is_violation)
         describe_expectation(self, file, out);
-    else if (property == PROPERTY_S2 && leaders_are_several(summary->split_nodes) &&
-             !summary->is_split_timeless)
+    else if (property == PROPERTY_SINGLE_LEADER && leaders_are_several(summary->split_nodes) &&
+             !summary->is_split_instantaneous)
         text_addf(out, "split brain of %s", short_names(summary->split_nodes).data);
-    else if (property == PROPERTY_N1 && failure->node != NODE_NONE &&
+    else if (property == PROPERTY_NODE_PROTOCOL && failure->node != NODE_NONE &&
              self->cause == CAUSE_BUSY_MACHINE)
         text_addf(out, "the program of node %s did not answer in time", node_name(failure->node));
-    else if (property == PROPERTY_N1 && failure->node != NODE_NONE)
+    else if (property == PROPERTY_NODE_PROTOCOL && failure->node != NODE_NONE)
         text_addf(out, "the program of node %s %s", node_name(failure->node),
-                  failure->has_ended ? "crashed or exited" : "broke the protocol");
-    else if (property == PROPERTY_N1 && !self->has_started)
+                  failure->has_exited ? "crashed or exited" : "broke the protocol");
+    else if (property == PROPERTY_NODE_PROTOCOL && !self->has_started)
         text_addf(out, "the nodes have not settled on one leader within %s",
                   summary_time(self->error_us).data);
-    else if (property == PROPERTY_O1)
+    else if (property == PROPERTY_DOWNTIME_LIMIT)
         describe_outage(self, out);
-    else if (judges->describe_breach == NULL || !judges->describe_breach(property, summary, out))
-        text_add(out, usual_breach(property));
+    else if (checker->describe_violation == NULL ||
+             !checker->describe_violation(property, summary, out))
+        text_add(out, default_violation_text(property));
 }
 
 /* Writes what held in a run that passes. */
@@ -223,27 +226,28 @@ static void describe_success(const struct verdict *self, struct text *out) {
                                                    : "no violation of safety");
 
     /* A pass that ends in an outage would surprise without this. */
-    if (met == 0 && summary->goes_on[SUMMARY_DOWNTIME])
+    if (met == 0 && summary->is_ongoing[SUMMARY_DOWNTIME])
         text_add(out, ", but no expectations were given");
 }
 
 /* Writes which of the required properties could not be checked. */
-static void describe_doubt(const struct unjudged *unjudged, uint64_t required, struct text *out) {
-    if (with_reason(unjudged, UNJUDGED_UNSTARTED) != 0) {
+static void describe_unchecked(const struct unchecked *unchecked, uint64_t required,
+                               struct text *out) {
+    if (properties_with_reason(unchecked, UNCHECKED_NOT_STARTED) != 0) {
         text_add(out, "the cluster had not started when the run ended");
         return;
     }
-    if (unjudged->own != NULL && unjudged->own->doubt != NULL) {
-        text_add(out, unjudged->own->doubt);
+    if (unchecked->custom != NULL && unchecked->custom->inconclusive_text != NULL) {
+        text_add(out, unchecked->custom->inconclusive_text);
         return;
     }
 
     int count = 0;
     enum property first = 0;
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        struct unjudged alone = { .own = NULL };
-        alone.why[i] = unjudged->why[i];
-        if (unjudged_any(&alone, required) && count++ == 0)
+        struct unchecked alone = { .custom = NULL };
+        alone.reason[i] = unchecked->reason[i];
+        if (unchecked_any(&alone, required) && count++ == 0)
             first = i;
     }
 
@@ -255,7 +259,7 @@ static void describe_doubt(const struct unjudged *unjudged, uint64_t required, s
 
 static void describe_cause(const struct verdict *self, const char *file, struct text *out) {
     switch (self->cause) {
-    case CAUSE_HELD:
+    case CAUSE_PASSED:
         describe_success(self, out);
         if (self->summary.app.is_measured) {
             text_add(out, "; ");
@@ -265,7 +269,7 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
     case CAUSE_VIOLATION:
     case CAUSE_EXPECTATION:
         describe_failure(self, file, out);
-        if (self->gave_up[0] != '\0' && self->failure.property == PROPERTY_S2)
+        if (self->gave_up[0] != '\0' && self->failure.property == PROPERTY_SINGLE_LEADER)
             text_addf(out, "; %s", self->gave_up);
         break;
     case CAUSE_BUSY_MACHINE:
@@ -275,11 +279,11 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
     case CAUSE_GAVE_UP:
         text_addf(out, "%s", self->gave_up);
         break;
-    case CAUSE_UNPLAYABLE:
+    case CAUSE_UNEXECUTABLE:
         text_add(out, "a fault found no node to strike");
         break;
     case CAUSE_NOT_CHECKED:
-        describe_doubt(&self->unjudged, self->required, out);
+        describe_unchecked(&self->unchecked, self->required, out);
         break;
     case CAUSE_NO_LEADER:
         text_add(out, "no node ever led, and no expectations were given");
@@ -292,9 +296,9 @@ static void describe_cause(const struct verdict *self, const char *file, struct 
     }
 }
 
-struct verdict_words verdict_reason(const struct verdict *self, const char *file) {
-    struct verdict_words words;
-    struct text reason = text_in(words.data, sizeof words.data);
+struct verdict_text verdict_reason(const struct verdict *self, const char *file) {
+    struct verdict_text result;
+    struct text reason = text_init(result.data, sizeof result.data);
 
     describe_cause(self, file, &reason);
     if (self->counts.expectations_unreached > 0 && reason.length > 0) {
@@ -302,11 +306,11 @@ struct verdict_words verdict_reason(const struct verdict *self, const char *file
         verdict_describe_expectations(&self->counts, &reason);
     }
 
-    return words;
+    return result;
 }
 
-bool verdict_tells_writes(const struct verdict *self) {
-    if (self->cause == CAUSE_HELD)
+bool verdict_reason_includes_writes(const struct verdict *self) {
+    if (self->cause == CAUSE_PASSED)
         return self->summary.counts_writes;
 
     return self->cause == CAUSE_VIOLATION && self->summary.lost_writes > 0 &&
@@ -314,14 +318,15 @@ bool verdict_tells_writes(const struct verdict *self) {
 }
 
 const char *verdict_caveat(const struct verdict *self) {
-    const struct unjudged *unjudged = &self->unjudged;
-    const bool is_decided = self->exit == EXIT_HOLDS || self->exit == EXIT_VIOLATED;
+    const struct unchecked *unchecked = &self->unchecked;
+    const bool is_decided = self->exit == EXIT_PASS || self->exit == EXIT_VIOLATED;
 
     if (self->cause == CAUSE_GAVE_UP)
         return "The run gave up waiting. To wait longer, give --set patience=DUR.";
-    if (is_decided && unjudged->own != NULL && unjudged->own->caveat != NULL)
-        return unjudged->own->caveat;
-    if (self->cause == CAUSE_HELD && unjudged->why[PROPERTY_L1] == UNJUDGED_RECOVER &&
+    if (is_decided && unchecked->custom != NULL && unchecked->custom->caveat != NULL)
+        return unchecked->custom->caveat;
+    if (self->cause == CAUSE_PASSED &&
+        unchecked->reason[PROPERTY_RECOVERY] == UNCHECKED_NEEDS_RECOVER &&
         self->summary.leadership == LEADERSHIP_VACANT)
         return "The run ends without a leader. To require one, give --recover.";
     return "";

@@ -10,16 +10,18 @@
 /* Puts a violation into the list, which is in the order of time; in a full list it replaces the
  * last one.  Returns its text, which begins like "election safety: ". */
 static struct text insert(struct violations *self, enum property property, int64_t t_us,
-                          bool is_by_time) {
+                          bool is_deadline_miss) {
     if (self->count < VIOLATIONS_MAX)
         self->count++;
 
-    struct violation *violation = &self->v[self->count - 1];
-    for (; violation > self->v && violation[-1].t_us > t_us; violation--)
+    struct violation *violation = &self->items[self->count - 1];
+    for (; violation > self->items && violation[-1].t_us > t_us; violation--)
         violation[0] = violation[-1];
-    *violation = (struct violation){ .property = property, .t_us = t_us, .is_by_time = is_by_time };
+    *violation = (struct violation){ .property = property,
+                                     .t_us = t_us,
+                                     .is_deadline_miss = is_deadline_miss };
 
-    struct text text = text_in(violation->detail, sizeof violation->detail);
+    struct text text = text_init(violation->detail, sizeof violation->detail);
     text_addf(&text, "%s: ", property_title(property));
     return text;
 }

@@ -9,7 +9,7 @@
 #include "core/trace/state.h"
 #include "core/trace/term.h"
 
-struct short_text words_duration(int64_t us) {
+struct short_text compact_duration(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS, seconds = ms / 1000, hours = seconds / 3600;
     /* From 100 ms on it is in steps of 10 ms. */
     if (seconds == 0)
@@ -26,24 +26,24 @@ struct short_text words_duration(int64_t us) {
     return short_format("%d d", (int)time_min(hours / 24, 999));
 }
 
-struct short_text words_hours(int64_t us) {
+struct short_text compact_hours(int64_t us) {
     const int64_t seconds = us / US_PER_S;
     return short_format("%" PRId64 ":%02d:%02d", seconds / 3600, (int)(seconds / 60 % 60),
                         (int)(seconds % 60));
 }
 
-struct short_text words_clock(int64_t us) {
+struct short_text compact_clock(int64_t us) {
     const int64_t seconds = time_max(us, 0) / US_PER_S;
     const int tenths = (int)(time_max(us, 0) % US_PER_S / (US_PER_S / 10));
     if (seconds >= 3600)
-        return short_format("%s.%d", words_hours(us).data, tenths);
+        return short_format("%s.%d", compact_hours(us).data, tenths);
     if (seconds >= 60)
         return short_format("%d:%02d.%d", (int)(seconds / 60), (int)(seconds % 60), tenths);
 
     return short_format("%d.%d s", (int)seconds, tenths);
 }
 
-struct short_text words_term(uint32_t term) {
+struct short_text compact_term(uint32_t term) {
     if (term_is_named(term) || term < 100000)
         return short_term(term);
     if (term < 10000000)
@@ -51,21 +51,21 @@ struct short_text words_term(uint32_t term) {
     return short_format("%uM", term / 1000000);
 }
 
-struct short_text words_ago(int64_t us) {
+struct short_text compact_ago(int64_t us) {
     if (us < US_PER_MS / 10)
         return short_format("just now");
     return short_format("%s ago", short_time(us).data);
 }
 
-struct short_text words_moment(int64_t us) {
+struct short_text compact_timestamp(int64_t us) {
     const int64_t ms = time_max(us, 0) / US_PER_MS;
     return short_format("%" PRId64 ".%03d s", ms / 1000, (int)(ms % 1000));
 }
 
-struct short_text words_votes(const struct state *state, struct node_set set) {
+struct short_text compact_votes(const struct state *state, struct node_set set) {
     return short_format("%u of %u", state_votes(state, set), set_count(state_voters(state)));
 }
 
-struct short_text words_names(struct node_set set) {
+struct short_text compact_names(struct node_set set) {
     return set_count(set) > 5 ? short_format("%u nodes", set_count(set)) : short_names(set);
 }

@@ -25,10 +25,10 @@
 struct seen_message {
     enum message_kind kind;
     uint8_t origin;
-    uint32_t term, need;
+    uint32_t term, needed_term;
     int64_t sent_us;       /* of a heartbeat; TIME_PAST: unknown */
-    struct node_set votes; /* only if `known` */
-    bool known, direct;
+    struct node_set votes; /* only if `is_known` */
+    bool is_known, is_direct;
 };
 
 /* Who decided, when, and about which message. */
@@ -76,7 +76,7 @@ enum guard {
 };
 
 /* The reason implies that a guard held (YES) or failed (NO), or leaves it to the state (LOOK). */
-enum guard_outcome { LOOK, YES, NO };
+enum guard_outcome { FROM_STATE, YES, NO };
 
 struct clause {
     enum guard_outcome outcome;
@@ -87,104 +87,104 @@ struct clause {
 enum { IF_STILL_BOUND = 1, IF_FREE = 2, IF_VOTE_RENEWED = 4 };
 enum { IF_LATE = 8, IF_QUORUM = 16, IF_TERM = 32, IF_RENEWED = 64 };
 
-struct explanation {
+struct rule_description {
     struct clause clauses[6]; /* in the order in which the protocol tests them */
     unsigned what_ifs;
     const char *what_if;
 };
 
 #define IF_RING "on the ring, one node that can receive but not send would stop every message"
-#define IF_RULE_KEPT "with the rule kept it would not have voted"
+#define IF_RULE_OBEYED "with the rule kept it would not have voted"
 #define IF_OTHER_LEADER "a resignation ends only the votes for the node that resigns"
 
 /* clang-format off */
 #define MAY_PRE_VOTE {YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_WAITED}, {YES, HAS_TURN}
-#define OWN_TERM {YES, IS_LEADING}, {YES, IN_TERM}
+#define LEADS_IN_TERM {YES, IS_LEADING}, {YES, IN_TERM}
 
 /* Why a node did something. */
-static const struct explanation by_reason[WHY_COUNT] = {
-    [WHY_TURN] = {{MAY_PRE_VOTE}, .what_ifs = IF_VOTE_RENEWED},
-    [WHY_RETRY] = {{MAY_PRE_VOTE, {NO, RING_ELECTED}}, IF_VOTE_RENEWED, IF_RING},
-    [WHY_PRE_VOTE_WON] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
+static const struct rule_description by_reason[REASON_COUNT] = {
+    [REASON_PRE_VOTE_DUE] = {{MAY_PRE_VOTE}, .what_ifs = IF_VOTE_RENEWED},
+    [REASON_RETRY] = {{MAY_PRE_VOTE, {NO, RING_ELECTED}}, IF_VOTE_RENEWED, IF_RING},
+    [REASON_PRE_VOTE_WON] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {YES, HAS_QUORUM}},
         .what_ifs = IF_STILL_BOUND | IF_QUORUM},
-    [WHY_BETTER] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
-    [WHY_FREE_SOON] = {{{YES, IS_FREE_SOON}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
-    [WHY_VOTED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
+    [REASON_HIGHER_PRIORITY] = {{{YES, IS_FREE}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
+    [REASON_VOTE_EXPIRING] = {{{YES, IS_FREE_SOON}, {YES, IS_BETTER}}, .what_ifs = IF_STILL_BOUND},
+    [REASON_VOTE_RENEWED] = {{{YES, HAS_VOTED}, {YES, TERM_NOT_LOWER}},
         .what_if = "had it voted for another in a later term, it would have refused this one"},
-    [WHY_FREE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}},
+    [REASON_NEW_VOTE] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {YES, TERM_HIGHER}},
         .what_ifs = IF_STILL_BOUND},
-    [WHY_ANY_TERM] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {NO, TERM_HIGHER}},
-        .what_if = IF_RULE_KEPT},
-    [WHY_SECOND_VOTE] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
-        .what_if = IF_RULE_KEPT},
-    [WHY_NOT_FREE] = {{{LOOK, HAS_VOTED}, {NO, IS_FREE}, {LOOK, TERM_HIGHER}}, .what_ifs = IF_FREE},
-    [WHY_LOW_TERM] = {{{LOOK, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
-    [WHY_BETTER_LEADER] = {{{YES, IS_BETTER}},
+    [REASON_ANY_TERM] = {{{FROM_STATE, HAS_VOTED}, {FROM_STATE, IS_FREE}, {NO, TERM_HIGHER}},
+        .what_if = IF_RULE_OBEYED},
+    [REASON_SECOND_VOTE] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}},
+        .what_if = IF_RULE_OBEYED},
+    [REASON_VOTE_STILL_VALID] = {{{FROM_STATE, HAS_VOTED}, {NO, IS_FREE}, {FROM_STATE, TERM_HIGHER}}, .what_ifs = IF_FREE},
+    [REASON_LOW_TERM] = {{{FROM_STATE, HAS_VOTED}, {YES, IS_FREE}, {NO, TERM_HIGHER}}, .what_ifs = IF_TERM},
+    [REASON_BETTER_LEADER] = {{{YES, IS_BETTER}},
         .what_if = "with quorum active or majority, terms and votes decide, not names"},
-    [WHY_QUORUM_VOTED] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
+    [REASON_QUORUM_VOTED] = {{LEADS_IN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}},
         .what_ifs = IF_LATE | IF_QUORUM},
-    [WHY_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
+    [REASON_TERM_NEEDED] = {{{YES, TERM_NEEDED}},
         .what_if = "had nobody asked, it would stay in its term, and that node could never vote "
                    "for it (--break higher-term)"},
-    [WHY_TERM_SPENT] = {{{YES, TERM_TAKEN}},
+    [REASON_TERM_TAKEN] = {{{YES, TERM_TAKEN}},
         .what_if = "had it led in that term, the resource would take its writes for another "
                    "leader's, or refuse them all (--break granted-term)"},
-    [WHY_HEARTBEAT] = {{{YES, HEARTBEAT_DUE}},
+    [REASON_HEARTBEAT] = {{{YES, HEARTBEAT_DUE}},
         .what_if = "a follower sends no heartbeat of its own"},
-    [WHY_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
-    [WHY_LEASE_ENDED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
-    [WHY_NEVER_LED] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
+    [REASON_NOT_RETURNED] = {{{YES, HEARTBEAT_DUE}, {NO, HEARTBEAT_RETURNED}}, .what_if = IF_RING},
+    [REASON_LEASE_EXPIRED] = {{{YES, LEASE_OVER}, {NO, LEASE_RENEWED}}, .what_ifs = IF_RENEWED},
+    [REASON_CANDIDATE_TIMEOUT] = {{{YES, TIMED_OUT}, {NO, HAS_QUORUM}},
         .what_if = "without this limit it would request votes forever (--break candidate-timeout)"},
-    [WHY_RESIGNED] = {{{YES, IS_LEADING}},
+    [REASON_RESIGNED] = {{{YES, IS_LEADING}},
         .what_if = "had it been killed instead, the others would have to wait until their "
                    "votes expire"},
-    [WHY_GOES_FIRST] = {{{YES, IS_FREE}, {YES, HAS_RESIGNED}},
+    [REASON_YIELDS_AFTER_RESIGNING] = {{{YES, IS_FREE}, {YES, HAS_RESIGNED}},
         .what_if = "a node that has not resigned stops a worse candidate "
                    "(--break resigned-goes-last)"},
-    [WHY_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, VOTE_COVERED}},
+    [REASON_RELEASED] = {{{NO, IS_FREE}, {YES, HAS_VOTED}, {YES, VOTE_COVERED}},
         .what_if = "a vote for the same leader in a later term would stay valid"},
-    [WHY_NOT_ITS_LEADER] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, VOTE_COVERED}},
+    [REASON_NO_VOTE_TO_RELEASE] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, HAS_VOTED}, {FROM_STATE, VOTE_COVERED}},
         .what_if = IF_OTHER_LEADER},
 };
 
 /* Why a node ignored a message: [reason][is it a heartbeat?] */
-static const struct explanation by_drop[DROP_COUNT][2] = {
-    [DROP_NOT_FREE][0] = {{{NO, IS_FREE}, {LOOK, IS_BETTER}}, .what_ifs = IF_FREE},
-    [DROP_WORSE][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
+static const struct rule_description by_drop[DROP_COUNT][2] = {
+    [DROP_VOTE_STILL_VALID][0] = {{{NO, IS_FREE}, {FROM_STATE, IS_BETTER}}, .what_ifs = IF_FREE},
+    [DROP_LOWER_PRIORITY][0] = {{{YES, IS_FREE}, {NO, IS_BETTER}},
         .what_if = "without this node the pre-vote would go on: a better candidate that is "
                    "free to vote starts its own"},
-    [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {LOOK, HAS_QUORUM}},
+    [DROP_NOT_FOLLOWER][0] = {{{NO, IS_FOLLOWER}, {FROM_STATE, HAS_QUORUM}},
         .what_if = "a follower that is free to vote would request votes now"},
-    [DROP_VOTED_MEANWHILE][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {LOOK, HAS_QUORUM}},
+    [DROP_VOTED_MEANWHILE][0] = {{{YES, IS_FOLLOWER}, {NO, IS_FREE}, {FROM_STATE, HAS_QUORUM}},
         .what_ifs = IF_FREE},
-    [DROP_GAVE_WAY][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, IS_CANDIDATE}},
+    [DROP_YIELDED][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, IS_CANDIDATE}},
         .what_if = "had it returned before the better one passed, it would have counted"},
     [DROP_NO_QUORUM][0] = {{{YES, IS_FOLLOWER}, {YES, IS_FREE}, {NO, HAS_QUORUM}},
         .what_ifs = IF_QUORUM},
-    [DROP_NO_QUORUM][1] = {{OWN_TERM, {NO, HAS_QUORUM}}, .what_ifs = IF_QUORUM},
+    [DROP_NO_QUORUM][1] = {{LEADS_IN_TERM, {NO, HAS_QUORUM}}, .what_ifs = IF_QUORUM},
     [DROP_NOT_LEADING][1] = {{{NO, IS_LEADING}},
         .what_if = "had it returned before it became a follower, it would have counted"},
     [DROP_OTHER_TERM][1] = {{{YES, IS_LEADING}, {NO, IN_TERM}},
         .what_if = "votes count for one term only, or two nodes could lead the same term"},
-    [DROP_SPENT_TERM][1] = {{OWN_TERM, {NO, TERM_UNUSED}},
+    [DROP_SPENT_TERM][1] = {{LEADS_IN_TERM, {NO, TERM_UNUSED}},
         .what_if = "had it counted, two leaders would write with one fencing token "
                    "(--break granted-term)"},
-    [DROP_TOO_LATE][1] = {{OWN_TERM, {YES, HAS_QUORUM}, {NO, IN_TIME}}, .what_ifs = IF_LATE},
-    [DROP_OVERTAKEN][1] = {{OWN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}, {NO, IS_NEWEST}},
+    [DROP_TOO_LATE][1] = {{LEADS_IN_TERM, {YES, HAS_QUORUM}, {NO, IN_TIME}}, .what_ifs = IF_LATE},
+    [DROP_OVERTAKEN][1] = {{LEADS_IN_TERM, {YES, HAS_QUORUM}, {YES, IN_TIME}, {NO, IS_NEWEST}},
         .what_if = "had it returned before the newer one, it would have renewed the lease"},
 };
 
 /* What a node tests when no event carries its reason: [message][is it the node's own?] */
-static const struct explanation by_message[MESSAGE_COUNT][2] = {
-    [MESSAGE_PRE_VOTE][0] = {{{LOOK, IS_FREE}, {LOOK, IS_BETTER}},
+static const struct rule_description by_message[MESSAGE_COUNT][2] = {
+    [MESSAGE_PRE_VOTE][0] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, IS_BETTER}},
         .what_if = "a pre-vote ends at a better candidate, or at a node that is not free to vote"},
-    [MESSAGE_PRE_VOTE][1] = {{{LOOK, IS_FOLLOWER}, {LOOK, IS_FREE}, {LOOK, HAS_QUORUM}},
+    [MESSAGE_PRE_VOTE][1] = {{{FROM_STATE, IS_FOLLOWER}, {FROM_STATE, IS_FREE}, {FROM_STATE, HAS_QUORUM}},
         .what_ifs = IF_QUORUM},
-    [MESSAGE_HEARTBEAT][0] = {{{LOOK, HAS_VOTED}, {LOOK, IS_FREE}, {LOOK, TERM_HIGHER}},
+    [MESSAGE_HEARTBEAT][0] = {{{FROM_STATE, HAS_VOTED}, {FROM_STATE, IS_FREE}, {FROM_STATE, TERM_HIGHER}},
         .what_ifs = IF_TERM},
-    [MESSAGE_HEARTBEAT][1] = {{{LOOK, IS_LEADING}, {LOOK, IN_TERM}, {LOOK, HAS_QUORUM},
-        {LOOK, IN_TIME}}, .what_ifs = IF_QUORUM},
-    [MESSAGE_RESIGNATION][0] = {{{LOOK, IS_FREE}, {LOOK, HAS_VOTED}, {LOOK, VOTE_COVERED}},
+    [MESSAGE_HEARTBEAT][1] = {{{FROM_STATE, IS_LEADING}, {FROM_STATE, IN_TERM}, {FROM_STATE, HAS_QUORUM},
+        {FROM_STATE, IN_TIME}}, .what_ifs = IF_QUORUM},
+    [MESSAGE_RESIGNATION][0] = {{{FROM_STATE, IS_FREE}, {FROM_STATE, HAS_VOTED}, {FROM_STATE, VOTE_COVERED}},
         .what_if = IF_OTHER_LEADER},
     [MESSAGE_RESIGNATION][1] = {
         .what_if = "a node that it did not reach waits until its vote expires, as after a crash"},
@@ -193,87 +193,93 @@ static const struct explanation by_message[MESSAGE_COUNT][2] = {
 
 /* Finds the explanation of an event, and adds its rule to the answer: by the reason for a drop,
  * else by the reason that the event gives, else by the kind of message. */
-static const struct explanation *look_up(const struct decision *decision, const struct event *event,
-                                         struct why *out) {
+static const struct rule_description *find_rule_description(const struct decision *decision,
+                                                            const struct event *event,
+                                                            struct explanation *out) {
     const bool heartbeat = decision->message.kind == MESSAGE_HEARTBEAT,
-               own = decision->message.origin == decision->node;
+               is_own = decision->message.origin == decision->node;
     if (event->kind == EVENT_DROP) {
-        why_rule(heartbeat ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_PRE_VOTE, out);
-        why_see(out, "ringleader list rules");
-        return &by_drop[event->reason][heartbeat];
+        explanation_add_rule(heartbeat ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_PRE_VOTE, out);
+        explanation_add_source(out, "ringleader list rules");
+        return &by_drop[event->drop_reason][heartbeat];
     }
 
     /* A node that is asked directly and does not vote stays silent, so no event has its reason.
      * There are only two: it is still bound, or else the term is too low. */
-    enum reason why = event->why;
-    if (event->kind == EVENT_DELIVER && event->direct && !own)
-        why = decision->t_us < decision->decider->vote_until_us ? WHY_NOT_FREE : WHY_LOW_TERM;
+    enum reason reason = event->reason;
+    if (event->kind == EVENT_DELIVER && event->direct && !is_own)
+        reason = decision->t_us < decision->decider->vote_until_us ? REASON_VOTE_STILL_VALID
+                                                                   : REASON_LOW_TERM;
     /* A reason without a row has no guard.  reason_table[] has the rule that a reason belongs
      * to, but asking directly is rule 8 whatever the reason. */
-    if (by_reason[why].clauses[0].guard != NO_GUARD) {
-        const bool asks = event->kind == EVENT_SEND && event->direct && own;
-        why_rule(asks ? PROTOCOL_DIRECT : (enum protocol_rule)reason_table[why].rule, out);
-        return &by_reason[why];
+    if (by_reason[reason].clauses[0].guard != NO_GUARD) {
+        const bool is_request = event->kind == EVENT_SEND && event->direct && is_own;
+        explanation_add_rule(
+            is_request ? PROTOCOL_DIRECT : (enum protocol_rule)reason_table[reason].rule, out);
+        return &by_reason[reason];
     }
 
     if (heartbeat)
-        why_rule(own ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_VOTE, out);
+        explanation_add_rule(is_own ? PROTOCOL_HEARTBEAT_RETURNED : PROTOCOL_VOTE, out);
     else
-        why_rule(decision->message.kind == MESSAGE_RESIGNATION ? PROTOCOL_RESIGN
-                                                               : PROTOCOL_PRE_VOTE,
-                 out);
-    return &by_message[decision->message.kind][own];
+        explanation_add_rule(decision->message.kind == MESSAGE_RESIGNATION ? PROTOCOL_RESIGN
+                                                                           : PROTOCOL_PRE_VOTE,
+                             out);
+    return &by_message[decision->message.kind][is_own];
 }
 
 /* ---- guards ---------------------------------------------------------------------------------- */
 
 struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
-                                  bool held) {
+                                  bool holds) {
     const struct state_node *node_state = &state->node[node];
-    const char *name = node_name(node),
-               *whom = node_state->voted == node ? "itself" : node_name(node_state->voted);
+    const char *name = node_name(node), *voted_for = node_state->voted_for == node
+                                                         ? "itself"
+                                                         : node_name(node_state->voted_for);
     const int64_t left_us = time_minus(node_state->vote_until_us, now_us);
 
     /* The rule that its last vote came from, for the case that this is switched off.  Without
      * a heartbeat since its start, it is the wait after a revival (RULE_WAIT_AFTER_REVIVE); else a
      * vote for itself or for another. */
-    enum rule rule = node_state->voted == node ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT;
+    enum rule rule = node_state->voted_for == node ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT;
     if (node_state->heartbeat_us == TIME_PAST)
         rule = RULE_WAIT_AFTER_REVIVE;
 
-    if (node_state->vote_until_us == TIME_PAST || node_state->voted == NODE_NONE)
-        return why_phrase("free to vote: %s is bound by no earlier vote", name);
-    if (!held)
-        return why_phrase("free to vote: %s's vote for %s is valid for another %s", name, whom,
-                          short_time(left_us).data);
-    if (node_state->gave_up)
-        return why_phrase("free to vote: %s stepped down %s, which ended its vote for itself", name,
-                          words_ago(-left_us).data);
+    if (node_state->vote_until_us == TIME_PAST || node_state->voted_for == NODE_NONE)
+        return phrase_format("free to vote: %s is bound by no earlier vote", name);
+    if (!holds)
+        return phrase_format("free to vote: %s's vote for %s is valid for another %s", name,
+                             voted_for, short_time(left_us).data);
+    if (node_state->stepped_down)
+        return phrase_format("free to vote: %s stepped down %s, which ended its vote for itself",
+                             name, compact_ago(-left_us).data);
     if (node_state->released_us != TIME_PAST)
-        return why_phrase("free to vote: %s resigned, which ended %s's vote for it %s", whom, name,
-                          words_ago(time_minus(now_us, node_state->released_us)).data);
-    if (rule_broken(state->elect.broken, rule))
-        return why_phrase("free to vote: %s is not bound by its vote for %s (--break %s)", name,
-                          whom, rule_table[rule].name);
+        return phrase_format("free to vote: %s resigned, which ended %s's vote for it %s",
+                             voted_for, name,
+                             compact_ago(time_minus(now_us, node_state->released_us)).data);
+    if (rule_is_broken(state->elect.broken, rule))
+        return phrase_format("free to vote: %s is not bound by its vote for %s (--break %s)", name,
+                             voted_for, rule_table[rule].name);
 
-    return why_phrase("free to vote: %s's vote for %s expired %s", name, whom,
-                      words_ago(-left_us).data);
+    return phrase_format("free to vote: %s's vote for %s expired %s", name, voted_for,
+                         compact_ago(-left_us).data);
 }
 
 struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,
                                     struct node_set votes) {
-    const char *what = kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
+    const char *label =
+        kind == MESSAGE_PRE_VOTE ? "passed on by a quorum" : "the votes of a quorum";
     if (state->elect.policy == QUORUM_NONE)
-        return why_phrase("%s: with quorum none, votes are not counted", what);
-    return why_phrase(
+        return phrase_format("%s: with quorum none, votes are not counted", label);
+    return phrase_format(
         kind == MESSAGE_PRE_VOTE ? "%s: %s nodes (%s) support the pre-vote, and a quorum is %u"
                                  : "%s: it has %s votes (%s), and a quorum is %u",
-        what, words_votes(state, votes).data, words_names(set_and(votes, state_voters(state))).data,
-        state_quorum_size(state));
+        label, compact_votes(state, votes).data,
+        compact_names(set_intersect(votes, state_voters(state))).data, state_quorum_size(state));
 }
 
 /* Does the guard hold according to the state? */
-static bool is_true(const struct decision *decision, enum guard guard) {
+static bool guard_holds(const struct decision *decision, enum guard guard) {
     const struct seen_message *message = &decision->message;
     switch (guard) {
     case IS_FOLLOWER:
@@ -285,7 +291,7 @@ static bool is_true(const struct decision *decision, enum guard guard) {
     case IS_BETTER:
         return message->origin < decision->node;
     case HAS_VOTED:
-        return decision->decider->voted == message->origin;
+        return decision->decider->voted_for == message->origin;
     case TERM_HIGHER:
         return message->term > decision->decider->term;
     case IS_LEADING:
@@ -339,53 +345,56 @@ static struct phrase voting_guard(const struct decision *decision, enum guard gu
 
     switch (guard) {
     case IS_FOLLOWER:
-        return why_phrase("a follower: %s %s", decision->name,
-                          held ? "is neither a leader nor a candidate" : role);
+        return phrase_format("a follower: %s %s", decision->name,
+                             held ? "is neither a leader nor a candidate" : role);
     case IS_FREE_SOON:
-        return why_phrase("free to vote soon: %s's vote expires in %s, and a pre-vote binds nobody",
-                          decision->name,
-                          short_time(time_minus(decider->vote_until_us, decision->t_us)).data);
+        return phrase_format(
+            "free to vote soon: %s's vote expires in %s, and a pre-vote binds nobody",
+            decision->name, short_time(time_minus(decider->vote_until_us, decision->t_us)).data);
     case IS_CANDIDATE:
-        return why_phrase("a candidate: %s has voted, or given way to a better candidate, since it "
-                          "started the pre-vote",
-                          decision->name);
+        return phrase_format(
+            "a candidate: %s has voted, or given way to a better candidate, since it "
+            "started the pre-vote",
+            decision->name);
     case IS_BETTER:
-        return why_phrase("a better candidate: %s comes %s %s in the alphabet, and the earlier "
-                          "name is the better candidate",
-                          origin, decision->message.origin < decision->node ? "before" : "after",
-                          decision->name);
+        return phrase_format("a better candidate: %s comes %s %s in the alphabet, and the earlier "
+                             "name is the better candidate",
+                             origin, decision->message.origin < decision->node ? "before" : "after",
+                             decision->name);
     case HAS_WAITED:
-        if (decider->gave_up)
-            return why_phrase("it has let others try: it has waited until its vote for itself "
-                              "would have expired");
-        if (decider->tried_us == TIME_PAST)
+        if (decider->stepped_down)
+            return phrase_format("it has let others try: it has waited until its vote for itself "
+                                 "would have expired");
+        if (decider->last_attempt_us == TIME_PAST)
             return NO_PHRASE;
-        return why_phrase("the pre-vote interval has passed: it waits %s after a pre-vote before "
-                          "it tries again, and the last one was %s",
-                          short_time(decision->timers->pre_vote_interval_us).data,
-                          words_ago(time_minus(decision->t_us, decider->tried_us)).data);
+        return phrase_format(
+            "the pre-vote interval has passed: it waits %s after a pre-vote before "
+            "it tries again, and the last one was %s",
+            short_time(decision->timers->pre_vote_interval_us).data,
+            compact_ago(time_minus(decision->t_us, decider->last_attempt_us)).data);
     case HAS_TURN:
         /* Node 0 has the first turn, and does not wait. */
         if (decision->node == 0)
             return NO_PHRASE;
-        return why_phrase(
+        return phrase_format(
             "its turn: nodes take turns by name, so it has waited %s longer than A would",
             short_time(decision->node * turn_us).data);
     case RING_ELECTED:
-        return why_phrase("elected on the ring: there has been a pre-vote since %s last voted, and "
-                          "it has brought no leader",
-                          decision->name);
+        return phrase_format(
+            "elected on the ring: there has been a pre-vote since %s last voted, and "
+            "it has brought no leader",
+            decision->name);
     case HAS_VOTED:
-        if (decider->voted == NODE_NONE)
-            return why_phrase("voted for %s: %s has never voted", origin, decision->name);
-        return why_phrase("voted for %s: %s's vote of term %u is for %s", origin, decision->name,
-                          decider->term,
-                          decider->voted == decision->node ? "itself" : node_name(decider->voted));
+        if (decider->voted_for == NODE_NONE)
+            return phrase_format("voted for %s: %s has never voted", origin, decision->name);
+        return phrase_format(
+            "voted for %s: %s's vote of term %u is for %s", origin, decision->name, decider->term,
+            decider->voted_for == decision->node ? "itself" : node_name(decider->voted_for));
     /* TERM_HIGHER and TERM_NOT_LOWER */
     default:
-        return why_phrase("%s: the heartbeat is of term %u, and %s was in term %u",
-                          guard == TERM_HIGHER ? "a higher term" : "a term not lower",
-                          decision->message.term, decision->name, decider->term);
+        return phrase_format("%s: the heartbeat is of term %u, and %s was in term %u",
+                             guard == TERM_HIGHER ? "a higher term" : "a term not lower",
+                             decision->message.term, decision->name, decider->term);
     }
 }
 
@@ -399,58 +408,65 @@ static struct phrase leading_guard(const struct decision *decision, enum guard g
 
     switch (guard) {
     case IS_LEADING:
-        return why_phrase("a leader or a candidate: %s %s", decision->name,
-                          held ? role : "has stepped down");
+        return phrase_format("a leader or a candidate: %s %s", decision->name,
+                             held ? role : "has stepped down");
     case IN_TERM:
-        return why_phrase("in its term: the heartbeat is of term %u, and %s is in term %u",
-                          message->term, decision->name, decider->term);
+        return phrase_format("in its term: the heartbeat is of term %u, and %s is in term %u",
+                             message->term, decision->name, decider->term);
     case TERM_UNUSED:
-        return why_phrase("a new term: another node has led in term %u or a later one",
-                          message->term);
+        return phrase_format("a new term: another node has led in term %u or a later one",
+                             message->term);
     case IN_TIME:
-        if (!message->known || message->sent_us == TIME_PAST)
+        if (!message->is_known || message->sent_us == TIME_PAST)
             return NO_PHRASE;
-        return why_phrase("in time: the heartbeat was sent %s, and a lease lasts %s from then",
-                          words_ago(time_minus(decision->t_us, message->sent_us)).data, lease.data);
+        return phrase_format("in time: the heartbeat was sent %s, and a lease lasts %s from then",
+                             compact_ago(time_minus(decision->t_us, message->sent_us)).data,
+                             lease.data);
     case IS_NEWEST:
-        return why_phrase("the newest heartbeat: a newer heartbeat has renewed the lease until %s",
-                          words_moment(decider->lease_us).data);
+        return phrase_format(
+            "the newest heartbeat: a newer heartbeat has renewed the lease until %s",
+            compact_timestamp(decider->lease_until_us).data);
     case TERM_NEEDED:
-        return why_phrase("a higher term is needed: a node that is free to vote needs term %u, and "
-                          "this is term %u",
-                          message->need, decider->term);
+        return phrase_format(
+            "a higher term is needed: a node that is free to vote needs term %u, and "
+            "this is term %u",
+            message->needed_term, decider->term);
     case TERM_TAKEN:
-        return why_phrase("a higher term is needed: another node has led in term %u or a later one",
-                          decider->term);
+        return phrase_format(
+            "a higher term is needed: another node has led in term %u or a later one",
+            decider->term);
     case HEARTBEAT_DUE:
-        return why_phrase(
+        return phrase_format(
             "its heartbeat is due: as a leader or candidate, %s sends a heartbeat every %s",
             decision->name, short_time(decision->timers->heartbeat_us).data);
     case HEARTBEAT_RETURNED:
-        return why_phrase("a quorum voted on the ring: the last heartbeat of %s did not bring the "
-                          "votes of a quorum",
-                          decision->name);
+        return phrase_format(
+            "a quorum voted on the ring: the last heartbeat of %s did not bring the "
+            "votes of a quorum",
+            decision->name);
     case LEASE_OVER:
-        if (decider->lease_us == TIME_PAST)
-            return why_phrase("its lease has expired: it had no lease");
-        return why_phrase("its lease has expired: its lease expired %s",
-                          words_ago(time_minus(decision->t_us, decider->lease_us)).data);
+        if (decider->lease_until_us == TIME_PAST)
+            return phrase_format("its lease has expired: it had no lease");
+        return phrase_format("its lease has expired: its lease expired %s",
+                             compact_ago(time_minus(decision->t_us, decider->lease_until_us)).data);
     case LEASE_RENEWED:
-        if (decider->lease_us == TIME_PAST)
+        if (decider->lease_until_us == TIME_PAST)
             return NO_PHRASE;
-        return why_phrase("renewed in time: the lease was last renewed %s",
-                          words_ago(time_minus(decision->t_us, decider->leased_us)).data);
+        return phrase_format(
+            "renewed in time: the lease was last renewed %s",
+            compact_ago(time_minus(decision->t_us, decider->lease_granted_us)).data);
     case TIMED_OUT:
-        return why_phrase(
+        return phrase_format(
             "its time is up: it first requested votes %s, and a candidate gives up after %s",
-            words_ago(time_minus(decision->t_us, decider->changed_us)).data, lease.data);
+            compact_ago(time_minus(decision->t_us, decider->changed_us)).data, lease.data);
     case VOTE_COVERED:
-        return why_phrase("a vote that the resignation covers: the resignation is of term %u, and "
-                          "%s's vote is of term %u",
-                          message->term, decision->name, decider->term);
+        return phrase_format(
+            "a vote that the resignation covers: the resignation is of term %u, and "
+            "%s's vote is of term %u",
+            message->term, decision->name, decider->term);
     /* HAS_RESIGNED */
     default:
-        return why_phrase(
+        return phrase_format(
             "it has resigned: %s has resigned, and has neither started a pre-vote nor voted since",
             decision->name);
     }
@@ -461,38 +477,39 @@ static struct phrase leading_guard(const struct decision *decision, enum guard g
  * guard failed, the broken rule is named.  Guards that did not decide, or that nearly always
  * hold, are marked as minor. */
 static void describe_clause(const struct decision *decision, struct clause clause,
-                            struct why *out) {
+                            struct explanation *out) {
     const enum guard guard = clause.guard;
     const enum rule rule = rule_of(decision, guard);
-    const bool skipped = rule != RULE_COUNT && rule_broken(decision->state->elect.broken, rule);
-    const bool held =
-        clause.outcome == LOOK || skipped ? is_true(decision, guard) : clause.outcome == YES;
-    struct phrase words = NO_PHRASE;
+    const bool skipped = rule != RULE_COUNT && rule_is_broken(decision->state->elect.broken, rule);
+    const bool held = clause.outcome == FROM_STATE || skipped ? guard_holds(decision, guard)
+                                                              : clause.outcome == YES;
+    struct phrase description = NO_PHRASE;
     if (guard == IS_FREE)
-        words = decision_free_guard(decision->state, decision->node, decision->t_us, held);
+        description = decision_free_guard(decision->state, decision->node, decision->t_us, held);
     else if (guard >= IS_LEADING)
-        words = leading_guard(decision, guard, held);
+        description = leading_guard(decision, guard, held);
     else if (guard != HAS_QUORUM)
-        words = voting_guard(decision, guard, held);
-    else if (decision->message.known)
-        words =
+        description = voting_guard(decision, guard, held);
+    else if (decision->message.is_known)
+        description =
             decision_quorum_guard(decision->state, decision->message.kind, decision->message.votes);
-    if (why_phrase_is_empty(&words))
+    if (phrase_is_empty(&description))
         return;
 
     /* With `quorum none` votes are not counted, so any number will do. */
-    const bool holds =
+    const bool is_satisfied =
         held || (guard == HAS_QUORUM && decision->state->elect.policy == QUORUM_NONE);
-    const bool usual =
+    const bool is_routine =
         guard == IS_FOLLOWER || guard == HAS_TURN || guard == IS_LEADING || guard == IN_TERM;
-    why_guard(out, holds, "%s", words.data);
-    /* This is the line that why_guard() has just added; the short form of an answer leaves out
-     * minor ones. */
-    const bool is_told_below = guard == RING_ELECTED; /* by describe_after_pre_vote() */
-    out->line[out->count - 1].minor = clause.outcome == LOOK || (usual && held) || is_told_below;
+    explanation_add_guard(out, is_satisfied, "%s", description.data);
+    /* This is the line that explanation_add_guard() has just added; the short form of an answer
+     * leaves out minor ones. */
+    const bool is_described_below = guard == RING_ELECTED; /* by describe_after_pre_vote() */
+    out->line[out->count - 1].is_minor =
+        clause.outcome == FROM_STATE || (is_routine && held) || is_described_below;
     /* YES can fail only if the test was skipped, so `rule` is a real one here. */
-    if (clause.outcome == YES && !holds)
-        (void)why_broken(decision->state, rule, out);
+    if (clause.outcome == YES && !is_satisfied)
+        (void)explanation_add_if_broken(decision->state, rule, out);
 }
 
 /* ---- what would have changed it -------------------------------------------------------------- */
@@ -500,110 +517,122 @@ static void describe_clause(const struct decision *decision, struct clause claus
 /* Adds the what-ifs about the node's vote that the bits of what_ifs ask for: had it still
  * been bound (IF_STILL_BOUND), been free already (IF_FREE), or voted again instead of
  * sending a pre-vote (IF_VOTE_RENEWED). */
-static void describe_if_bound(const struct decision *decision, unsigned what_ifs, struct why *out) {
+static void describe_if_bound(const struct decision *decision, unsigned what_ifs,
+                              struct explanation *out) {
     const struct state_node *decider = decision->decider;
     const bool heartbeat = decision->message.kind != MESSAGE_PRE_VOTE,
-               own = decision->message.origin == decision->node;
-    const bool bound = decider->vote_until_us != TIME_PAST && decider->voted != NODE_NONE;
+               is_own = decision->message.origin == decision->node;
+    const bool bound = decider->vote_until_us != TIME_PAST && decider->voted_for != NODE_NONE;
     const int64_t free_us = time_minus(decision->t_us, decider->vote_until_us);
     const struct short_text vote_timeout = short_time(decision->timers->vote_timeout_us);
 
     if (what_ifs & IF_STILL_BOUND) {
-        const char *then = own ? "have ignored its own pre-vote" : "have ignored the pre-vote";
+        const char *outcome =
+            is_own ? "have ignored its own pre-vote" : "have ignored the pre-vote";
         if (heartbeat)
-            then = "not have voted for it";
+            outcome = "not have voted for it";
         const int64_t grace_us =
             heartbeat
                 ? 0
                 : elect_pre_vote_grace_us(&decision->state->elect, decision->node, decider->role,
-                                          decision->message.origin, decision->message.direct);
+                                          decision->message.origin, decision->message.is_direct);
         /* free_us is how long ago the vote ended.  It is quoted only if that was within the
          * last P, and with 1 us more, since a node is free at the very end of its vote. */
         if (bound && free_us <= decision->timers->vote_timeout_us)
-            why_if(out, "had %s's vote for %s been valid %s longer, it would %s", decision->name,
-                   decider->voted == decision->node ? "itself" : node_name(decider->voted),
-                   short_time(time_plus(free_us, grace_us + 1)).data, then);
+            explanation_add_what_if(
+                out, "had %s's vote for %s been valid %s longer, it would %s", decision->name,
+                decider->voted_for == decision->node ? "itself" : node_name(decider->voted_for),
+                short_time(time_plus(free_us, grace_us + 1)).data, outcome);
         else
-            why_if(out, "had %s voted for another node within the last %s, it would %s",
-                   decision->name,
-                   short_time(time_max(0, decision->timers->vote_timeout_us - grace_us)).data,
-                   then);
+            explanation_add_what_if(
+                out, "had %s voted for another node within the last %s, it would %s",
+                decision->name,
+                short_time(time_max(0, decision->timers->vote_timeout_us - grace_us)).data,
+                outcome);
     }
 
     if (what_ifs & IF_FREE) {
         const struct short_text left =
             short_time(time_minus(decider->vote_until_us, decision->t_us));
-        const char *then = own ? "request votes after such a pre-vote" : "pass the pre-vote on";
+        const char *outcome =
+            is_own ? "request votes after such a pre-vote" : "pass the pre-vote on";
         /* The origin has a higher number, and so is the worse candidate. */
         if (decision->message.origin > decision->node)
-            then = "still stop it, being the better candidate";
+            outcome = "still stop it, being the better candidate";
         if (heartbeat && decision->message.term <= decider->term)
-            why_if(out,
-                   "it would take both: a term above %u, and %s free to vote, which it is in %s",
-                   decider->term, decision->name, left.data);
+            explanation_add_what_if(
+                out, "it would take both: a term above %u, and %s free to vote, which it is in %s",
+                decider->term, decision->name, left.data);
         else
-            why_if(out, "%s later %s would be free to vote, and would %s", left.data,
-                   decision->name, heartbeat ? "have voted for it" : then);
+            explanation_add_what_if(out, "%s later %s would be free to vote, and would %s",
+                                    left.data, decision->name,
+                                    heartbeat ? "have voted for it" : outcome);
     }
 
     if (what_ifs & IF_VOTE_RENEWED) {
         /* One more heartbeat would have renewed the vote.  Its sender is named only if that
          * is another node, the vote ended within the last E, and votes bind in this run. */
-        if (bound && decider->voted != decision->node &&
+        if (bound && decider->voted_for != decision->node &&
             free_us <= decision->timers->pre_vote_interval_us &&
-            !rule_broken(decision->state->elect.broken, RULE_VOTE_TIMEOUT))
-            why_if(out,
-                   "had a heartbeat of %s come before %s, it would have renewed its vote and "
-                   "started no pre-vote",
-                   node_name(decider->voted), words_moment(decider->vote_until_us).data);
+            !rule_is_broken(decision->state->elect.broken, RULE_VOTE_TIMEOUT))
+            explanation_add_what_if(
+                out,
+                "had a heartbeat of %s come before %s, it would have renewed its vote and "
+                "started no pre-vote",
+                node_name(decider->voted_for), compact_timestamp(decider->vote_until_us).data);
         else
-            why_if(out, "had it voted within the last %s, it would have started no pre-vote",
-                   vote_timeout.data);
+            explanation_add_what_if(
+                out, "had it voted within the last %s, it would have started no pre-vote",
+                vote_timeout.data);
     }
 }
 
 /* Adds the what-ifs about the message that the bits of what_ifs ask for: had it renewed the
  * lease, had a higher term, come sooner or later, or had more or fewer votes. */
 static void describe_if_message(const struct decision *decision, unsigned what_ifs,
-                                struct why *out) {
+                                struct explanation *out) {
     const struct seen_message *message = &decision->message;
     const struct rule_set broken = decision->state->elect.broken;
-    if ((what_ifs & IF_RENEWED) && decision->decider->lease_us != TIME_PAST)
-        why_if(out, "a heartbeat that returned before %s with %u of %u votes would have renewed it",
-               words_moment(decision->decider->lease_us).data, state_quorum_size(decision->state),
-               set_count(state_voters(decision->state)));
+    if ((what_ifs & IF_RENEWED) && decision->decider->lease_until_us != TIME_PAST)
+        explanation_add_what_if(
+            out, "a heartbeat that returned before %s with %u of %u votes would have renewed it",
+            compact_timestamp(decision->decider->lease_until_us).data,
+            state_quorum_size(decision->state), set_count(state_voters(decision->state)));
     if (what_ifs & IF_TERM)
         /* The next term, without overflow. */
-        why_if(out, "with term %u or later it would have got the vote",
-               decision->decider->term + (decision->decider->term < UINT32_MAX));
+        explanation_add_what_if(out, "with term %u or later it would have got the vote",
+                                decision->decider->term + (decision->decider->term < UINT32_MAX));
     /* The rest needs the message's votes or its time of sending. */
-    if (!message->known)
+    if (!message->is_known)
         return;
 
     if ((what_ifs & IF_LATE) && message->sent_us != TIME_PAST &&
-        !rule_broken(broken, RULE_LEASE_FROM_SEND)) {
+        !rule_is_broken(broken, RULE_LEASE_FROM_SEND)) {
         /* What is left of L since the sending.  At 0 it is too late already, hence the 1 us
          * below. */
         const int64_t left_us =
             time_minus(decision->timers->lease_us, time_minus(decision->t_us, message->sent_us));
         if (left_us > 0)
-            why_if(out, "had it returned %s later, the lease would have expired already",
-                   short_time(left_us).data);
+            explanation_add_what_if(
+                out, "had it returned %s later, the lease would have expired already",
+                short_time(left_us).data);
         else
-            why_if(out, "had it returned %s sooner, %s would have the lease",
-                   short_time(time_plus(-left_us, 1)).data, decision->name);
+            explanation_add_what_if(out, "had it returned %s sooner, %s would have the lease",
+                                    short_time(time_plus(-left_us, 1)).data, decision->name);
     }
 
     if ((what_ifs & IF_QUORUM) && decision->state->elect.policy != QUORUM_NONE &&
-        !rule_broken(broken, rule_of(decision, HAS_QUORUM))) {
+        !rule_is_broken(broken, rule_of(decision, HAS_QUORUM))) {
         /* spare: the votes beyond a quorum; negative if some are missing. */
-        const int spare =
+        const int surplus =
             state_votes(decision->state, message->votes) - state_quorum_size(decision->state);
-        if (spare >= 0)
-            why_if(out, "had it been supported by %d fewer, it would have been ignored", spare + 1);
+        if (surplus >= 0)
+            explanation_add_what_if(
+                out, "had it been supported by %d fewer, it would have been ignored", surplus + 1);
         else
-            why_if(out, "%d more of %s would have been enough", -spare,
-                   words_names(set_minus(state_voters(decision->state), message->votes)).data);
+            explanation_add_what_if(
+                out, "%d more of %s would have been enough", -surplus,
+                compact_names(set_minus(state_voters(decision->state), message->votes)).data);
     }
 }
 
@@ -611,132 +640,147 @@ static void describe_if_message(const struct decision *decision, unsigned what_i
 
 /* Adds the consequences of a node's sending a pre-vote: how it asks, and what it does if it
  * wins. */
-static void describe_after_pre_vote(const struct decision *decision, struct why *out) {
+static void describe_after_pre_vote(const struct decision *decision, struct explanation *out) {
     const struct state *state = decision->state;
     /* An earlier attempt has failed, so with the rule kept it asks directly now.  With `quorum
      * none` no node ever does. */
-    if (decision->decider->tried_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
-        (void)why_broken(state, RULE_DIRECT_MESSAGES, out);
+    if (decision->decider->last_attempt_us != TIME_PAST && state->elect.policy != QUORUM_NONE)
+        (void)explanation_add_if_broken(state, RULE_DIRECT_MESSAGES, out);
     if (state_pre_votes_directly(state, decision->node))
-        why_so(
+        explanation_add_effect(
             out,
             "an earlier pre-vote on the ring has failed, so this time it asks the others directly");
     /* With this rule broken a pre-vote needs no quorum, so the sentence would be false. */
-    if (rule_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM))
+    if (rule_is_broken(state->elect.broken, RULE_PRE_VOTE_QUORUM))
         return;
 
-    why_so(out, "if a quorum (%u of %u) supports its pre-vote, it will request votes in term %u",
-           state_quorum_size(state), set_count(state_voters(state)), decision->decider->term + 1);
+    explanation_add_effect(
+        out, "if a quorum (%u of %u) supports its pre-vote, it will request votes in term %u",
+        state_quorum_size(state), set_count(state_voters(state)), decision->decider->term + 1);
 }
 
 /* Adds the consequences of a vote: what is stored and how long the vote lasts.  A vote
  * that is over at once can only come from a broken rule. */
 static void describe_after_vote(const struct decision *decision, const struct event *event,
-                                struct why *out) {
+                                struct explanation *out) {
     const struct short_text left = short_time(time_minus(event->vote_until_us, event->t_us));
-    const bool own = event->leader == event->node;
-    if (event->why == WHY_ANY_TERM)
-        (void)why_broken(decision->state, RULE_TERM_ORDER, out);
-    if (event->why == WHY_SECOND_VOTE)
-        (void)why_broken(decision->state, RULE_VOTE_ONCE, out);
+    const bool is_own = event->leader == event->node;
+    if (event->reason == REASON_ANY_TERM)
+        (void)explanation_add_if_broken(decision->state, RULE_TERM_ORDER, out);
+    if (event->reason == REASON_SECOND_VOTE)
+        (void)explanation_add_if_broken(decision->state, RULE_VOTE_ONCE, out);
 
     if (event->vote_until_us <= event->t_us) {
-        (void)why_broken(decision->state, own ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT, out);
-        why_so(out, "it is free to vote for another at once");
-    } else if (own) {
-        why_so(out, "its own vote binds it, too: it votes for no other node for %s", left.data);
-        why_if(out, "were it not bound, it could vote in a higher term while it still leads "
-                    "(--break own-vote-timeout)");
+        (void)explanation_add_if_broken(decision->state,
+                                        is_own ? RULE_OWN_VOTE_TIMEOUT : RULE_VOTE_TIMEOUT, out);
+        explanation_add_effect(out, "it is free to vote for another at once");
+    } else if (is_own) {
+        explanation_add_effect(out, "its own vote binds it, too: it votes for no other node for %s",
+                               left.data);
+        explanation_add_what_if(
+            out, "were it not bound, it could vote in a higher term while it still leads "
+                 "(--break own-vote-timeout)");
     } else {
-        why_so(out, "it stores its vote and term %u, and votes for no other node for %s",
-               event->term, left.data);
+        explanation_add_effect(out,
+                               "it stores its vote and term %u, and votes for no other node for %s",
+                               event->term, left.data);
     }
 
     /* Where a lease may outlast a vote, the answer about any vote says so. */
-    (void)why_broken(decision->state, RULE_LEASE_WITHIN_VOTES, out);
+    (void)explanation_add_if_broken(decision->state, RULE_LEASE_WITHIN_VOTES, out);
 }
 
 /* Adds the consequences of a change of role, by the reason that the event gives. */
 static void describe_after_role(const struct decision *decision, const struct event *event,
-                                struct why *out) {
+                                struct explanation *out) {
     const struct state *state = decision->state;
-    switch (event->why) {
-    case WHY_PRE_VOTE_WON:
-        why_so(out,
-               "it votes for itself in term %u and stores that vote. It will lead once a quorum "
-               "has voted for it",
-               event->term);
+    switch (event->reason) {
+    case REASON_PRE_VOTE_WON:
+        explanation_add_effect(
+            out,
+            "it votes for itself in term %u and stores that vote. It will lead once a quorum "
+            "has voted for it",
+            event->term);
         break;
-    case WHY_QUORUM_VOTED:
-        why_so(out, "it leads from now on, and its writes carry term %u as their fencing token",
-               event->term);
+    case REASON_QUORUM_VOTED:
+        explanation_add_effect(
+            out, "it leads from now on, and its writes carry term %u as their fencing token",
+            event->term);
         break;
-    case WHY_TERM_NEEDED:
-    case WHY_TERM_SPENT:
-        if (!why_broken(state, RULE_TERM_AT_ONCE, out))
-            why_so(out, "it requests votes in term %u at once", event->term);
+    case REASON_TERM_NEEDED:
+    case REASON_TERM_TAKEN:
+        if (!explanation_add_if_broken(state, RULE_TERM_AT_ONCE, out))
+            explanation_add_effect(out, "it requests votes in term %u at once", event->term);
         break;
-    case WHY_LEASE_ENDED:
-    case WHY_RESIGNED:
-    case WHY_NEVER_LED:
-        if (event->why == WHY_LEASE_ENDED && !state_reaches_quorum(state, decision->node))
-            why_so(out,
-                   "the lease could not be renewed, because %s can reach only %s nodes, and a "
-                   "quorum is %u",
-                   decision->name, words_votes(state, state_component(state, decision->node)).data,
-                   state_quorum_size(state));
+    case REASON_LEASE_EXPIRED:
+    case REASON_RESIGNED:
+    case REASON_CANDIDATE_TIMEOUT:
+        if (event->reason == REASON_LEASE_EXPIRED && !state_reaches_quorum(state, decision->node))
+            explanation_add_effect(
+                out,
+                "the lease could not be renewed, because %s can reach only %s nodes, and a "
+                "quorum is %u",
+                decision->name, compact_votes(state, state_component(state, decision->node)).data,
+                state_quorum_size(state));
         /* Stepping down ends its vote for itself, unless the rule `release` is broken. */
         if (decision->decider->vote_until_us > decision->t_us &&
-            !why_broken(state, RULE_RELEASE, out))
-            why_so(out, "it may vote for another node at once, but it starts no pre-vote for %s",
-                   short_time(time_minus(decision->decider->vote_until_us, decision->t_us)).data);
+            !explanation_add_if_broken(state, RULE_RELEASE, out))
+            explanation_add_effect(
+                out, "it may vote for another node at once, but it starts no pre-vote for %s",
+                short_time(time_minus(decision->decider->vote_until_us, decision->t_us)).data);
         break;
-    case WHY_BETTER_LEADER:
-        why_so(out, "with quorum none, votes are not counted, so a split brain is possible");
+    case REASON_BETTER_LEADER:
+        explanation_add_effect(
+            out, "with quorum none, votes are not counted, so a split brain is possible");
         break;
     default:
-        /* What remains is WHY_VOTED_FOR_ANOTHER. */
-        why_so(out, "a node that votes for another stops leading");
+        /* What remains is REASON_VOTED_FOR_ANOTHER. */
+        explanation_add_effect(out, "a node that votes for another stops leading");
     }
 }
 
 /* Adds the consequences of sending a message, the node's own or one that it passes on, and names
  * the nodes that the hop skips. */
 static void describe_after_send(const struct decision *decision, const struct event *event,
-                                struct why *out) {
+                                struct explanation *out) {
     const struct state *state = decision->state;
     const char *forwards = event->direct ? "sends it straight back" : "passes it on";
     /* own: it is the message's origin.  asks: the message names a higher term that a voter
      * needs. */
-    const bool own = event->origin == event->from, asks = event->need > decision->decider->term;
+    const bool is_own = event->origin == event->from,
+               is_request = event->needed_term > decision->decider->term;
     if (event->message == MESSAGE_RESIGNATION) {
-        why_so(out, "the resignation ends every vote for %s in term %u or earlier",
-               node_name(event->origin), event->term);
-    } else if (own && event->direct) {
-        why_so(out, "it asks all the others directly, and those that can answer do");
-    } else if (own && event->message == MESSAGE_PRE_VOTE) {
+        explanation_add_effect(out, "the resignation ends every vote for %s in term %u or earlier",
+                               node_name(event->origin), event->term);
+    } else if (is_own && event->direct) {
+        explanation_add_effect(out,
+                               "it asks all the others directly, and those that can answer do");
+    } else if (is_own && event->message == MESSAGE_PRE_VOTE) {
         describe_after_pre_vote(decision, out);
-    } else if (own) {
-        why_so(out, "if it returns before %s with %u of %u votes, it gives a lease until then",
-               words_moment(time_plus(event->sent_us, decision->timers->lease_us)).data,
-               state_quorum_size(state), set_count(state_voters(state)));
+    } else if (is_own) {
+        explanation_add_effect(
+            out, "if it returns before %s with %u of %u votes, it gives a lease until then",
+            compact_timestamp(time_plus(event->sent_us, decision->timers->lease_us)).data,
+            state_quorum_size(state), set_count(state_voters(state)));
     } else if (event->message == MESSAGE_PRE_VOTE) {
-        why_so(out, "it has no objection, and %s", forwards);
+        explanation_add_effect(out, "it has no objection, and %s", forwards);
         /* It has passed on a better candidate, to which it should give way. */
         if (event->origin < event->from)
-            (void)why_broken(state, RULE_GIVE_WAY, out);
+            (void)explanation_add_if_broken(state, RULE_GIVE_WAY, out);
     } else if (set_has(event->votes, event->from)) {
-        why_so(out, "it has voted for it, and %s", forwards);
+        explanation_add_effect(out, "it has voted for it, and %s", forwards);
     } else {
-        why_so(out, "it does not vote for it, but still %s", forwards);
+        explanation_add_effect(out, "it does not vote for it, but still %s", forwards);
         /* Only a free node may ask for a higher term, and it must: a bound one that asks
          * breaks RULE_HIGHER_TERM_WHEN_FREE, and with RULE_HIGHER_TERM broken a free one does not
          * ask. */
-        if (event->why == WHY_NOT_FREE && asks)
-            (void)why_broken(state, RULE_HIGHER_TERM_WHEN_FREE, out);
-        if (event->why != WHY_NOT_FREE && !why_broken(state, RULE_HIGHER_TERM, out) && asks)
-            why_so(out, "it is free to vote, so it asks for term %u, in which it could vote",
-                   event->need);
+        if (event->reason == REASON_VOTE_STILL_VALID && is_request)
+            (void)explanation_add_if_broken(state, RULE_HIGHER_TERM_WHEN_FREE, out);
+        if (event->reason != REASON_VOTE_STILL_VALID &&
+            !explanation_add_if_broken(state, RULE_HIGHER_TERM, out) && is_request)
+            explanation_add_effect(
+                out, "it is free to vote, so it asks for term %u, in which it could vote",
+                event->needed_term);
     }
 
     if (event->direct)
@@ -750,14 +794,14 @@ static void describe_after_send(const struct decision *decision, const struct ev
         if (node == event->to || node >= state->elect.nodes)
             break;
         const bool listed = set_has(state->members, node) || state->elect.policy != QUORUM_ACTIVE;
-        why_so(out, "%s comes before it on the ring, but %s", node_name(node),
-               listed ? "did not answer" : "is not in the membership");
+        explanation_add_effect(out, "%s comes before it on the ring, but %s", node_name(node),
+                               listed ? "did not answer" : "is not in the membership");
     }
 }
 
 /* Adds what follows from the event of a decision, by its kind. */
 static void describe_consequences(const struct decision *decision, const struct event *event,
-                                  struct why *out) {
+                                  struct explanation *out) {
     switch (event->kind) {
     case EVENT_PRE_VOTE:
         describe_after_pre_vote(decision, out);
@@ -772,33 +816,37 @@ static void describe_consequences(const struct decision *decision, const struct 
         describe_after_send(decision, event, out);
         break;
     case EVENT_FOLLOW:
-        why_so(out, "with its vote it accepts %s as the leader of term %u",
-               node_name(event->leader), event->term);
+        explanation_add_effect(out, "with its vote it accepts %s as the leader of term %u",
+                               node_name(event->leader), event->term);
         break;
     case EVENT_RELEASE:
-        why_so(out, "it may vote for another at once, or start a pre-vote itself");
+        explanation_add_effect(out, "it may vote for another at once, or start a pre-vote itself");
         break;
     case EVENT_LEASE:
-        why_so(out, "it leads until %s, for another %s", words_moment(event->lease_until_us).data,
-               short_time(time_minus(event->lease_until_us, event->t_us)).data);
-        if (!why_broken(decision->state, RULE_LEASE_FROM_SEND, out))
-            why_if(out, "counted from the heartbeat's return and not from its sending, the lease "
-                        "would outlast the votes that it rests on (--break lease-from-send)");
-        (void)why_broken(decision->state, RULE_GRANTED_TERM, out);
+        explanation_add_effect(out, "it leads until %s, for another %s",
+                               compact_timestamp(event->lease_until_us).data,
+                               short_time(time_minus(event->lease_until_us, event->t_us)).data);
+        if (!explanation_add_if_broken(decision->state, RULE_LEASE_FROM_SEND, out))
+            explanation_add_what_if(
+                out, "counted from the heartbeat's return and not from its sending, the lease "
+                     "would outlast the votes that it rests on (--break lease-from-send)");
+        (void)explanation_add_if_broken(decision->state, RULE_GRANTED_TERM, out);
         break;
     case EVENT_DROP:
-        why_so(out, "the message ends here: %s", drop_table[event->reason].words);
+        explanation_add_effect(out, "the message ends here: %s",
+                               drop_table[event->drop_reason].description);
         break;
     default: /* a message arrived, and no event followed */
         if (decision->message.origin == decision->node) {
-            why_so(out, "the message ends here%s",
-                   event->direct ? "; other answers may still come" : "");
+            explanation_add_effect(out, "the message ends here%s",
+                                   event->direct ? "; other answers may still come" : "");
             break;
         }
-        why_so(out, event->direct ? "it does not answer" : "the message goes no further");
+        explanation_add_effect(out, event->direct ? "it does not answer"
+                                                  : "the message goes no further");
         /* A free node that refuses should have asked for a higher term. */
         if (decision->t_us >= decision->decider->vote_until_us)
-            (void)why_broken(decision->state, RULE_HIGHER_TERM, out);
+            (void)explanation_add_if_broken(decision->state, RULE_HIGHER_TERM, out);
     }
 }
 
@@ -810,25 +858,26 @@ static struct seen_message message_as_sent(const struct state *state, const stru
     struct seen_message message = { .kind = sent->message,
                                     .origin = sent->origin,
                                     .term = sent->term,
-                                    .need = sent->need,
+                                    .needed_term = sent->needed_term,
                                     .sent_us = sent->message == MESSAGE_HEARTBEAT ? sent->sent_us
                                                                                   : TIME_PAST,
                                     .votes = sent->votes,
-                                    .known = true,
-                                    .direct = sent->direct };
+                                    .is_known = true,
+                                    .is_direct = sent->direct };
     /* The message while it is on its way, or NULL. */
-    const struct state_flight *flight = state_flight(state, sent->id);
+    const struct state_message *flight = state_message(state, sent->id);
 
     /* Direct answers are counted together. */
     if (flight != NULL)
-        message.votes = set_or(message.votes, state_answers(state, flight));
+        message.votes = set_union(message.votes, state_collected_votes(state, flight));
     return message;
 }
 
 /* Reconstructs the message that an event is about: from its SEND event if that is known, else
  * from what the event itself implies. */
-static struct seen_message find_message(const struct state *state, const struct why_case *about) {
-    const struct event *event = about->event, *sent = about->sent;
+static struct seen_message find_message(const struct state *state,
+                                        const struct explanation_query *query) {
+    const struct event *event = query->event, *sent = query->sent;
     const bool arrives = event->kind == EVENT_DELIVER || event->kind == EVENT_DROP;
     if (event->kind == EVENT_SEND)
         return message_as_sent(state, event);
@@ -844,46 +893,47 @@ static struct seen_message find_message(const struct state *state, const struct 
     if (arrives) {
         message.kind = event->message;
         message.origin = event->origin;
-        message.direct = event->direct;
-    } else if (event->kind == EVENT_PRE_VOTE || event->why == WHY_PRE_VOTE_WON) {
+        message.is_direct = event->direct;
+    } else if (event->kind == EVENT_PRE_VOTE || event->reason == REASON_PRE_VOTE_WON) {
         message.kind = MESSAGE_PRE_VOTE;
-    } else if (event->why == WHY_VOTED_FOR_ANOTHER) {
-        message.origin = about->answer != NULL ? about->answer->leader : NODE_NONE;
+    } else if (event->reason == REASON_VOTED_FOR_ANOTHER) {
+        message.origin = query->response != NULL ? query->response->leader : NODE_NONE;
     } else if (event->kind != EVENT_ROLE && event->kind != EVENT_LEASE) {
         message.kind = event->kind == EVENT_RELEASE ? MESSAGE_RESIGNATION : MESSAGE_HEARTBEAT;
         message.origin = event->leader;
     }
 
     /* The SEND counts only if it is of the message that this event is about. */
-    const bool own = message.origin == event->node;
-    if (sent != NULL && sent->message == message.kind && own == (sent->origin == event->node)) {
+    const bool is_own = message.origin == event->node;
+    if (sent != NULL && sent->message == message.kind && is_own == (sent->origin == event->node)) {
         message = message_as_sent(state, sent);
-    } else if (own && (about->cause == NULL || about->cause->kind == EVENT_PRE_VOTE)) {
+    } else if (is_own && (query->cause == NULL || query->cause->kind == EVENT_PRE_VOTE)) {
         /* No other message caused the step, so the node is alone on the ring, and has its own
          * message back at once, with its own vote. */
         message.sent_us = event->t_us;
         message.votes = set_of(event->node);
-        message.known = true;
+        message.is_known = true;
     }
 
     /* The event has the term that was asked for.  A lease has its votes; for a candidate that
      * gives up, the state knows who voted for it. */
-    if (event->why == WHY_TERM_NEEDED)
-        message.need = event->term;
-    if (event->kind == EVENT_LEASE || event->why == WHY_NEVER_LED) {
+    if (event->reason == REASON_TERM_NEEDED)
+        message.needed_term = event->term;
+    if (event->kind == EVENT_LEASE || event->reason == REASON_CANDIDATE_TIMEOUT) {
         message.votes =
             event->kind == EVENT_LEASE ? event->votes : state_votes_for(state, event->node);
-        message.known = true;
+        message.is_known = true;
     }
 
     return message;
 }
 
-void decision_explain(const struct state *before, const struct why_case *about, struct why *out) {
+void decision_explain(const struct state *before, const struct explanation_query *query,
+                      struct explanation *out) {
     /* The reason is taken from about->answer if there is one, because the arrival of a message
      * carries none. */
-    const struct event *event = about->event;
-    const struct event *outcome = about->answer != NULL ? about->answer : event;
+    const struct event *event = query->event;
+    const struct event *outcome = query->response != NULL ? query->response : event;
 
     /* not every trace gives a message's event a node */
     uint8_t node = event->node;
@@ -898,19 +948,21 @@ void decision_explain(const struct state *before, const struct why_case *about, 
                                        .node = node,
                                        .name = node_name(node),
                                        .t_us = outcome->t_us,
-                                       .message = find_message(before, about) };
+                                       .message = find_message(before, query) };
 
-    const struct explanation *explanation = look_up(&decision, outcome, out);
+    const struct rule_description *rule_description =
+        find_rule_description(&decision, outcome, out);
     /* Every row has fewer clauses than its array holds, so NO_GUARD ends the list. */
-    for (const struct clause *clause = explanation->clauses; clause->guard != NO_GUARD; clause++)
+    for (const struct clause *clause = rule_description->clauses; clause->guard != NO_GUARD;
+         clause++)
         describe_clause(&decision, *clause, out);
-    describe_if_bound(&decision, explanation->what_ifs, out);
-    describe_if_message(&decision, explanation->what_ifs, out);
-    if (explanation->what_if != NULL)
-        why_if(out, "%s", explanation->what_if);
+    describe_if_bound(&decision, rule_description->what_ifs, out);
+    describe_if_message(&decision, rule_description->what_ifs, out);
+    if (rule_description->what_if != NULL)
+        explanation_add_what_if(out, "%s", rule_description->what_if);
 
     /* An arrival has the consequences of the event that it led to. */
     if (event->kind == EVENT_DELIVER && outcome->kind == EVENT_VOTE)
-        why_so(out, "it votes for it");
+        explanation_add_effect(out, "it votes for it");
     describe_consequences(&decision, event->kind == EVENT_DELIVER ? outcome : event, out);
 }

@@ -12,11 +12,13 @@
 #include "core/trace/state.h"
 
 /* Adds the rule, its guards and the what-ifs for an event that follows from a decision. */
-void decision_explain(const struct state *before, const struct why_case *about, struct why *out);
+void decision_explain(const struct state *before, const struct explanation_query *query,
+                      struct explanation *out);
 
-/* The guard "free to vote" with its facts, for why_guard().  held: the node is free at now_us. */
+/* The guard "free to vote" with its facts, for explanation_add_guard().  held: the node is free at
+ * now_us. */
 struct phrase decision_free_guard(const struct state *state, uint8_t node, int64_t now_us,
-                                  bool held);
+                                  bool holds);
 
 /* The guard that a message of this kind has the votes of a quorum, with its facts. */
 struct phrase decision_quorum_guard(const struct state *state, enum message_kind kind,

@@ -21,11 +21,11 @@
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 
-const char *role_article(const char *word) {
-    const bool is_special = standing_after(STANDING_FULL, word) != STANDING_FULL;
-    if (is_special && !text_equal(word, "removed"))
-        return strchr("aeiou", word[0]) != NULL ? "an " : "a ";
-    return text_equal(word, "follower") || text_equal(word, "candidate") ? "a " : "";
+const char *role_article(const char *role) {
+    const bool is_special = voter_status_from_role(VOTER_STATUS_FULL, role) != VOTER_STATUS_FULL;
+    if (is_special && !text_equal(role, "removed"))
+        return strchr("aeiou", role[0]) != NULL ? "an " : "a ";
+    return text_equal(role, "follower") || text_equal(role, "candidate") ? "a " : "";
 }
 
 /* ---- what an event is ---- */
@@ -53,13 +53,13 @@ static void describe_message(const struct event *event, struct text *out) {
     if (send && (heartbeat || event->message == MESSAGE_PRE_VOTE))
         text_addf(out, heartbeat ? ", votes of %s" : ", passed on by %s",
                   short_letters(event->votes).data);
-    if (send && event->need != 0)
-        text_addf(out, ", needs term %u", event->need);
+    if (send && event->needed_term != 0)
+        text_addf(out, ", needs term %u", event->needed_term);
 }
 
 /* Writes that a message arrived and was ignored, or was lost on its way, and why. */
 static void describe_drop(const struct event *event, struct text *out) {
-    if (drop_table[event->reason].arrived) {
+    if (drop_table[event->drop_reason].arrived) {
         const char *whose =
             event->origin == event->node ? "its own" : text_temp("%s's", node_name(event->origin));
         text_addf(out, "%s ignores %s %s", node_name(event->node), whose,
@@ -69,22 +69,22 @@ static void describe_drop(const struct event *event, struct text *out) {
         text_add(out, " dropped");
     }
 
-    text_addf(out, ": %s", drop_table[event->reason].words);
+    text_addf(out, ": %s", drop_table[event->drop_reason].description);
 }
 
 /* Writes the reason for a change of role.  The usual words name the checks that were passed, so
  * if a broken rule skips one of them, this says so instead. */
-static void describe_reason(enum reason why, struct rule_set broken, struct text *out) {
+static void describe_reason(enum reason reason, struct rule_set broken, struct text *out) {
     /* The three checks of a heartbeat that has returned, each true unless it is switched off:
      * the lease counts from its sending, it has a quorum's votes, and it is of the node's term. */
-    const bool in_time = !rule_broken(broken, RULE_LEASE_FROM_SEND);
-    const bool quorum = !rule_broken(broken, RULE_REPLY_QUORUM);
-    const bool term = !rule_broken(broken, RULE_REPLY_TERM);
-    if (why == WHY_PRE_VOTE_WON && rule_broken(broken, RULE_PRE_VOTE_QUORUM)) {
+    const bool in_time = !rule_is_broken(broken, RULE_LEASE_FROM_SEND);
+    const bool quorum = !rule_is_broken(broken, RULE_REPLY_QUORUM);
+    const bool term = !rule_is_broken(broken, RULE_REPLY_TERM);
+    if (reason == REASON_PRE_VOTE_WON && rule_is_broken(broken, RULE_PRE_VOTE_QUORUM)) {
         text_add(
             out,
             "its pre-vote returned, and no quorum is required for that (--break pre-vote-quorum)");
-    } else if (why == WHY_QUORUM_VOTED && !(in_time && quorum && term)) {
+    } else if (reason == REASON_QUORUM_VOTED && !(in_time && quorum && term)) {
         text_addf(out, "its heartbeat returned%s", in_time ? " in time" : "");
         if (quorum)
             text_add(out, ", with the votes of a quorum");
@@ -97,12 +97,12 @@ static void describe_reason(enum reason why, struct rule_set broken, struct text
         if (!in_time)
             text_add(out, "; the lease counts from its arrival (--break lease-from-send)");
     } else {
-        text_add(out, reason_table[why].words);
+        text_add(out, reason_table[reason].description);
     }
 }
 
 /* Does this EVENT_ROLE say only that the node was polled in vain? */
-static bool is_silence(const struct event *event) {
+static bool is_no_response(const struct event *event) {
     return text_equal(event->role_name, ROLE_NAME_UNKNOWN);
 }
 
@@ -115,11 +115,11 @@ static void describe_role(const struct event *event, struct rule_set broken, str
     const char *node = node_name(event->node);
     if (event->role_name[0] == '\0') {
         text_addf(out, "%s %s, term %u: ", node, becomes[event->role], event->term);
-        describe_reason(event->why, broken, out);
+        describe_reason(event->reason, broken, out);
         return;
     }
 
-    if (is_silence(event)) {
+    if (is_no_response(event)) {
         text_addf(out, "%s does not answer", node);
         return;
     }
@@ -278,7 +278,7 @@ void event_describe(const struct event *event, const struct elect_config *elect,
         return;
     case EVENT_CLOCK:
         text_addf(out, "the process did not run for %s; that time is left out",
-                  short_time(event->left_out_us).data);
+                  short_time(event->skipped_us).data);
         return;
     case EVENT_ALARM:
         text_addf(out, "%s's timer fires", node);
@@ -299,10 +299,10 @@ void event_describe(const struct event *event, const struct elect_config *elect,
         describe_voters(event, out);
         return;
     case EVENT_BUSY:
-        text_addf(out, "the run waited up to %s for a core", short_time(event->core_wait_us).data);
+        text_addf(out, "the run waited up to %s for a core", short_time(event->cpu_wait_us).data);
         return;
-    case EVENT_OWN:
-        event->own_info->describe(event, out);
+    case EVENT_CUSTOM:
+        event->custom_info->describe(event, out);
         return;
     case EVENT_COUNT:
         break;
@@ -321,27 +321,27 @@ void event_add_body(const struct event *send, struct text *out) {
         return;
 
     for (int count = 0; count < FIELDS_MAX && json_next(&body, &field);) {
-        if (json_string_is(field.name, "type") || json_string_is(field.name, "term"))
+        if (json_string_equals(field.name, "type") || json_string_equals(field.name, "term"))
             continue;
         if (json_length(field.name) > FIELD_BYTES_MAX || json_length(field.value) > FIELD_BYTES_MAX)
             continue;
 
         /* The name is shown as it is written, but without its quotes. */
         text_addf(out, ", %.*s ", (int)json_length(field.name) - 2, field.name + 1);
-        json_quote(field.value, out);
+        json_copy_raw(field.value, out);
         count++;
     }
 }
 
-void event_describe_answer(const struct event *send, struct text *out) {
+void event_describe_reply(const struct event *send, struct text *out) {
     const bool is_heartbeat = send->message == MESSAGE_HEARTBEAT;
     text_addf(out, "%s %s%s%s", node_name(send->from),
               send->message == MESSAGE_PRE_VOTE ? "grants the pre-vote and " : "",
               send->direct ? "sends it back" : "passes it on",
               is_heartbeat ? " without a vote" : "");
 
-    if (is_heartbeat && send->need != 0)
-        text_addf(out, ", asking for term %u", send->need);
+    if (is_heartbeat && send->needed_term != 0)
+        text_addf(out, ", asking for term %u", send->needed_term);
 }
 
 void event_describe_broadcast(const struct event *send, struct node_set receivers,
@@ -360,20 +360,20 @@ void event_describe_broadcast(const struct event *send, struct node_set receiver
 /* ---- what a node says ---- */
 
 /* Returns why a node of the built-in election becomes a follower, as it would say that itself. */
-static const char *own_reason(enum reason why) {
-    switch (why) {
-    case WHY_LEASE_ENDED:
+static const char *first_person_reason(enum reason reason) {
+    switch (reason) {
+    case REASON_LEASE_EXPIRED:
         return "my lease expired before I could renew it";
-    case WHY_NEVER_LED:
+    case REASON_CANDIDATE_TIMEOUT:
         return "too few nodes voted for me in time";
-    case WHY_RESIGNED:
+    case REASON_RESIGNED:
         return "I was asked to resign";
-    case WHY_VOTED_FOR_ANOTHER:
+    case REASON_VOTED_FOR_ANOTHER:
         return "I have voted for another node";
-    case WHY_BETTER_LEADER:
+    case REASON_BETTER_LEADER:
         return "I have heard from a better leader";
     default:
-        return reason_table[why].words;
+        return reason_table[reason].description;
     }
 }
 
@@ -386,18 +386,19 @@ static bool can_follow_i_am(const char *role) {
 /* Appends what a node says about the new role in `event`.  A new leader says
  * nothing yet: it speaks when it gets its lease. */
 static void quote_role(const struct event *event, const struct state *before, struct text *out) {
-    const bool led = before->node[event->node].led;
+    const bool led = before->node[event->node].has_led;
     const char *giving_up = led ? "I am no longer the leader" : "I give up";
     if (led && before->has_many_leaders)
         giving_up = "I am no longer a primary";
     if (event->role == ROLE_LEADER)
         return;
-    /* The built-in election gives a reason in `why`, and becomes a follower only by giving up. */
+    /* The built-in election gives a reason in `reason`, and becomes a follower only by giving up.
+     */
     if (!before->subject->reports_roles) {
         if (event->role == ROLE_CANDIDATE)
             text_addf(out, "I request your votes in term %" PRIu32 ".", event->term);
         else if (event->role == ROLE_FOLLOWER)
-            text_addf(out, "%s: %s.", giving_up, own_reason(event->why));
+            text_addf(out, "%s: %s.", giving_up, first_person_reason(event->reason));
         return;
     }
 
@@ -414,9 +415,9 @@ static void quote_role(const struct event *event, const struct state *before, st
 }
 
 /* Is this lease the node's first as the leader, or its first by the votes of a new term? */
-static bool is_victory(const struct state *before, const struct event *lease) {
+static bool is_newly_elected(const struct state *before, const struct event *lease) {
     const struct state_node *node = &before->node[lease->node];
-    return !node->led || (before->subject->has_vote_timeout && node->lease_term != lease->term);
+    return !node->has_led || (before->subject->has_vote_timeout && node->lease_term != lease->term);
 }
 
 bool event_quote(const struct event *event, const struct state *before, struct text *out) {
@@ -428,12 +429,12 @@ bool event_quote(const struct event *event, const struct state *before, struct t
         text_add(out, "I am starting a pre-vote.");
         return true;
     case EVENT_ROLE:
-        if (is_silence(event))
+        if (is_no_response(event))
             return false;
         quote_role(event, before, out);
         return true;
     case EVENT_LEASE:
-        if (is_victory(before, event))
+        if (is_newly_elected(before, event))
             text_add(out, before->has_many_leaders ? "I am a primary." : "I am the leader!");
         return true;
     case EVENT_LEADER_WRITE:

@@ -16,29 +16,29 @@
 #include "core/trace/subject.h"
 
 /* Returns the index of the last election before step `end`, or -1. */
-static int find_election(const struct story *story, int end) {
+static int find_election(const struct incident *incident, int end) {
     int at = end - 1;
-    while (at >= 0 && story->step[at].kind != STORY_LEAD)
+    while (at >= 0 && incident->steps[at].kind != INCIDENT_LEAD)
         at--;
     return at;
 }
 
 /* Returns the main fault between that election and step `end`, or NULL. */
-static const struct story_step *find_fault(const struct story *story, int end) {
-    const int from = find_election(story, end) + 1;
-    const struct story_step *steps = story->step + from;
-    const int at = steps_main_fault(steps, end - from);
-    return at >= 0 && steps[at].kind != STORY_START ? &steps[at] : NULL;
+static const struct incident_step *find_fault(const struct incident *incident, int end) {
+    const int from = find_election(incident, end) + 1;
+    const struct incident_step *steps = incident->steps + from;
+    const int at = incident_main_fault(steps, end - from);
+    return at >= 0 && steps[at].kind != INCIDENT_START ? &steps[at] : NULL;
 }
 
-void last_election_update(struct last_election *self, const struct story *story,
+void last_election_update(struct last_election *self, const struct incident *incident,
                           const struct state *before) {
-    const int at = find_election(story, story->count);
-    if (at < 0 || story->step[at].last != before->events)
+    const int at = find_election(incident, incident->count);
+    if (at < 0 || incident->steps[at].last_event != before->events)
         return;
 
-    const struct story_step *lead = &story->step[at], *fault = find_fault(story, at);
-    if (fault == NULL && lead->rival != NODE_NONE)
+    const struct incident_step *lead = &incident->steps[at], *fault = find_fault(incident, at);
+    if (fault == NULL && lead->competing_leader != NODE_NONE)
         return; /* such as an old leader that restarts in its former role */
 
     *self = (struct last_election){
@@ -47,64 +47,65 @@ void last_election_update(struct last_election *self, const struct story *story,
         .won_us = lead->t_us,
         .winner = lead->node,
         .predecessor = self->has_happened ? self->winner : NODE_NONE,
-        .contenders = set_and(state_component(before, lead->node), state_awake(before)),
+        .eligible = set_intersect(state_component(before, lead->node), state_running(before)),
     };
     if (fault == NULL)
         return;
 
     self->fault = *fault;
-    if (fault->kind == STORY_RESIGN)
-        self->contenders = set_with(set_minus(self->contenders, fault->who), lead->node);
-    for (const struct story_step *step = fault; step < lead; step++)
-        self->votes_expired |= step->kind == STORY_FREE && step->node == self->predecessor;
+    if (fault->kind == INCIDENT_RESIGN)
+        self->eligible = set_with(set_minus(self->eligible, fault->nodes), lead->node);
+    for (const struct incident_step *step = fault; step < lead; step++)
+        self->votes_expired |=
+            step->kind == INCIDENT_VOTE_EXPIRED && step->node == self->predecessor;
 }
 
-static void describe_fault(const struct story_step *fault, struct text *out) {
-    static const char *const past_tense[STORY_OWN] = {
-        [STORY_KILL] = "@ {was|were} killed",
-        [STORY_CRASH] = "@ crashed",
-        [STORY_SHUTDOWN] = "@ {was|were} asked to shut down",
-        [STORY_PAUSE] = "@ {was|were} paused",
-        [STORY_RESIGN] = "@ resigned",
-        [STORY_ASKED_TO_RESIGN] = "@ {was|were} asked to resign",
-        [STORY_UNPLUG] = "@ {was|were} unplugged",
+static void describe_fault(const struct incident_step *fault, struct text *out) {
+    static const char *const past_tense[INCIDENT_CUSTOM] = {
+        [INCIDENT_KILL] = "@ {was|were} killed",
+        [INCIDENT_CRASH] = "@ crashed",
+        [INCIDENT_SHUTDOWN] = "@ {was|were} asked to shut down",
+        [INCIDENT_PAUSE] = "@ {was|were} paused",
+        [INCIDENT_RESIGN] = "@ resigned",
+        [INCIDENT_ASKED_TO_RESIGN] = "@ {was|were} asked to resign",
+        [INCIDENT_UNPLUG] = "@ {was|were} unplugged",
     };
 
-    text_addf(out, "At %s, ", words_moment(fault->t_us).data);
-    if (fault->kind == STORY_PARTITION) {
+    text_addf(out, "At %s, ", compact_timestamp(fault->t_us).data);
+    if (fault->kind == INCIDENT_PARTITION) {
         text_add(out, "the network was partitioned into ");
         for (int i = 0; i < NODES_MAX && !set_is_empty(fault->side[i]); i++)
             text_addf(out, "%s%s", i > 0 ? " | " : "", short_letters(fault->side[i]).data);
-    } else if (fault->kind < STORY_OWN && past_tense[fault->kind] != NULL) {
-        sentence_expand(&(struct sentence){ fault, { EXTENT_CLAIM, BY_NAME }, out },
+    } else if (fault->kind < INCIDENT_CUSTOM && past_tense[fault->kind] != NULL) {
+        sentence_expand(&(struct sentence){ fault, { DETAIL_BASIC, BY_NAME }, out },
                         past_tense[fault->kind]);
     } else {
         text_add(out, "there was a fault: ");
-        story_step_describe(fault, STORY_WHOLE, out);
+        incident_step_describe(fault, INCIDENT_FULL, out);
     }
     text_add_char(out, '.');
 }
 
 /* Appends why the winner won, by the rules of the built-in election. */
 static void describe_win(const struct last_election *election, struct text *out) {
-    const uint8_t first = set_first(election->contenders);
+    const uint8_t first = set_first(election->eligible);
     if (election->votes_expired)
         text_addf(out, "The votes for %s expired. ", node_name(election->predecessor));
 
     text_addf(out, "%s won because ", node_name(election->winner));
-    if (set_count(election->contenders) <= 1)
+    if (set_count(election->eligible) <= 1)
         text_add(out, "it had no competitor.");
     else if (first == election->winner)
-        text_addf(out, "its name comes first among %s.", short_names(election->contenders).data);
+        text_addf(out, "its name comes first among %s.", short_names(election->eligible).data);
     else
         text_addf(out, "it completed an election before %s could.", node_name(first));
 }
 
-void why_cause(const struct view *view, uint8_t node, struct text *out) {
+void explanation_describe_failover(const struct view *view, uint8_t node, struct text *out) {
     const struct last_election *election = &view->last_election;
     if (!election->has_happened ||
         failovers_due_us(&view->state->availability.failovers) != TIME_PAST) {
-        const struct story_step *fault = find_fault(&view->story, view->story.count);
+        const struct incident_step *fault = find_fault(&view->incident, view->incident.count);
         if (fault != NULL)
             describe_fault(fault, out);
         return;
@@ -113,7 +114,7 @@ void why_cause(const struct view *view, uint8_t node, struct text *out) {
     if (!set_has(view->state->availability.leaders, election->winner))
         return;
 
-    const bool is_latest_incident = election->won_us >= view->story.began_us;
+    const bool is_latest_incident = election->won_us >= view->incident.began_us;
     if (!is_latest_incident && node != election->winner && node != election->predecessor)
         return;
 

@@ -2,8 +2,8 @@
  *
  * An incident begins with a cause (incident_causes.c), such as a kill or a partition.  Its effects
  * follow as further steps: a heartbeat is lost, a lease expires, a node requests votes.  What only
- * programs do is in incident_programs.c.  The incident is `over` once one node leads steadily, and
- * the next step then begins a new story.
+ * programs do is in incident_programs.c.  The incident is `is_over` once one node leads steadily,
+ * and the next step then begins a new story.
  *
  * `before` is the state before the current event.
  */
@@ -30,168 +30,178 @@
 #include "core/trace/subject.h"
 #include "core/trace/summary.h"
 
-#define X(symbol, claim, glyph, style, flags)                                                      \
-    { claim, glyph, STORY_STYLE_##style, .traits = (flags) },
-const struct story_info story_info[STORY_OWN] = { STORY_KINDS(X) };
+#define X(symbol, claim, glyph, style, bits)                                                       \
+    { claim, glyph, INCIDENT_STYLE_##style, .flags = (bits) },
+const struct incident_step_info incident_step_info[INCIDENT_CUSTOM] = { INCIDENT_KINDS(X) };
 #undef X
 
-_Static_assert(offsetof(struct story_step, text) + STORY_TEXT_BYTES == sizeof(struct story_step),
+_Static_assert(offsetof(struct incident_step, text) + INCIDENT_TEXT_BYTES ==
+                   sizeof(struct incident_step),
                "a step is compared as bytes, so it must not end with padding");
 
-bool story_step_equal(const struct story_step *one, const struct story_step *other) {
-    /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): steps_make() zeroes every byte */
+bool incident_step_equal(const struct incident_step *one, const struct incident_step *other) {
+    /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): incident_step_make() zeroes every byte
+     */
     return memcmp(one, other, sizeof *one) == 0;
 }
 
-void story_init(struct story *self) {
+void incident_init(struct incident *self) {
     memset(self, 0, sizeof *self);
-    self->over = true;
+    self->is_over = true;
 }
 
-struct story story_fit(const struct story *self, int rows, int picked,
-                       int index[static STORY_STEPS_MAX]) {
-    bool kept[STORY_STEPS_MAX];
-    steps_choose(self, rows, picked, kept);
-    const int split = steps_first(self, STORY_SPLIT_BRAIN, 0);
-    const bool hides_split = split >= 0 && !kept[split];
+struct incident incident_condense(const struct incident *self, int rows, int selected,
+                                  int index[static INCIDENT_STEPS_MAX]) {
+    bool is_retained[INCIDENT_STEPS_MAX];
+    incident_select_steps(self, rows, selected, is_retained);
+    const int split = incident_first_step(self, INCIDENT_SPLIT_BRAIN, 0);
+    const bool hides_split = split >= 0 && !is_retained[split];
 
-    struct story fitted = *self;
-    fitted.count = 0;
+    struct incident condensed = *self;
+    condensed.count = 0;
     for (int i = 0; i < self->count; i++) {
-        if (!kept[i])
+        if (!is_retained[i])
             continue;
 
         /* A split brain without a row of its own is told with the second leader. */
-        struct story_step step = self->step[i];
-        if (hides_split && step.kind == STORY_LEAD && step.rival != NODE_NONE) {
-            step.kind = STORY_RIVAL;
-            step.other = step.rival;
+        struct incident_step step = self->steps[i];
+        if (hides_split && step.kind == INCIDENT_LEAD && step.competing_leader != NODE_NONE) {
+            step.kind = INCIDENT_SECOND_LEADER;
+            step.other = step.competing_leader;
             step.reason = BECAUSE_UNKNOWN;
-            if (self->step[split].t_us == step.t_us)
+            if (self->steps[split].t_us == step.t_us)
                 step.reason = BECAUSE_BOTH_COMMIT;
         }
 
-        index[fitted.count] = i;
-        fitted.step[fitted.count++] = step;
+        index[condensed.count] = i;
+        condensed.steps[condensed.count++] = step;
     }
 
-    return fitted;
+    return condensed;
 }
 
 /* Extends the node's last step of this kind to the current event, to cover a whole round. */
-static void extend(struct story *self, const struct state *state, int kind, uint8_t node) {
-    for (int i = self->count - 1; i >= 0 && !self->over; i--) {
-        if (self->step[i].kind != kind || !set_has(self->step[i].who, node))
+static void extend(struct incident *self, const struct state *state, int kind, uint8_t node) {
+    for (int i = self->count - 1; i >= 0 && !self->is_over; i--) {
+        if (self->steps[i].kind != kind || !set_has(self->steps[i].nodes, node))
             continue;
-        self->step[i].last = state->events;
+        self->steps[i].last_event = state->events;
         return;
     }
 }
 
 /* Makes a step that time alone has caused rest on the event that had set that time. */
-static void rest_only_on(struct story_step *step, uint64_t event) {
-    step->basis_count = 0;
-    steps_rest_on(step, event);
+static void set_sole_evidence(struct incident_step *step, uint64_t event) {
+    step->evidence_count = 0;
+    incident_step_add_evidence(step, event);
 }
 
 /* ---- the built-in election ---- */
 
 /* Adds that the node's lease ended at t_us, once for each lease that the story has told of.  While
  * another node leads, that begins no new incident. */
-static void add_lapse(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
+static void add_lease_expiry(struct incident *self, const struct state *state, uint8_t node,
+                             int64_t t_us) {
     const uint32_t term = state->node[node].lease_term;
-    const struct story_step *known = steps_find(self, STORY_LAPSE, node, true);
-    const struct story_step *renewed = steps_find(self, STORY_NEW_LEASE, node, true);
-    const struct story_step *lead = steps_find(self, STORY_LEAD, node, true);
-    if (self->over && !set_is_empty(set_without(state_leaders(state, t_us), node)))
+    const struct incident_step *existing =
+        incident_find_step(self, INCIDENT_LEASE_EXPIRED, node, true);
+    const struct incident_step *renewed = incident_find_step(self, INCIDENT_NEW_LEASE, node, true);
+    const struct incident_step *lead = incident_find_step(self, INCIDENT_LEAD, node, true);
+    if (self->is_over && !set_is_empty(set_without(state_leaders(state, t_us), node)))
         return;
-    if (known != NULL && !self->over && (renewed == NULL || renewed < known) &&
-        (lead == NULL || lead < known))
+    if (existing != NULL && !self->is_over && (renewed == NULL || renewed < existing) &&
+        (lead == NULL || lead < existing))
         return;
 
-    struct story_step *step = steps_add(self, state, STORY_LAPSE, t_us, node);
+    struct incident_step *step = incident_add_step(self, state, INCIDENT_LEASE_EXPIRED, t_us, node);
     step->term = term;
-    if (state->node[node].lease_us == t_us)
-        rest_only_on(step, self->node[node].lease_event);
+    if (state->node[node].lease_until_us == t_us)
+        set_sole_evidence(step, self->node[node].lease_event);
 }
 
 /* Adds a step if the dropped message is an acting leader's heartbeat that has not reached a
  * majority, or will not.  One such loss need not do harm, so outside an incident it is only kept
  * in early_loss, until the next lease clears it. */
-static void on_heartbeat_drop(struct story *self, const struct state *before,
+static void on_heartbeat_drop(struct incident *self, const struct state *before,
                               const struct event *event) {
     const uint8_t leader = event->origin;
-    if (!state_leads(before, leader, event->t_us) || before->node[leader].paused)
+    if (!state_is_leader(before, leader, event->t_us) || before->node[leader].paused)
         return;
 
     /* The leader itself found too few votes or answers.  Any other drop counts only if the
      * heartbeat was lost on its way (not `arrived`) and the leader is cut off from a quorum. */
-    const bool failed = event->reason == DROP_NO_QUORUM || event->reason == DROP_UNANSWERED;
-    if (!failed && (drop_table[event->reason].arrived || state_reaches_quorum(before, leader)))
+    const bool failed =
+        event->drop_reason == DROP_NO_QUORUM || event->drop_reason == DROP_UNANSWERED;
+    if (!failed && (drop_table[event->drop_reason].arrived || state_reaches_quorum(before, leader)))
         return;
 
-    const enum story_kind kind =
-        event->reason == DROP_NO_QUORUM ? STORY_NO_MAJORITY : STORY_HEARTBEAT;
-    struct story_step *known = &self->early_loss;
-    if (!self->over) {
-        known = steps_find(self, STORY_HEARTBEAT, leader, true);
-        known = known != NULL ? known : steps_find(self, STORY_NO_MAJORITY, leader, true);
+    const enum incident_step_kind kind =
+        event->drop_reason == DROP_NO_QUORUM ? INCIDENT_NO_MAJORITY : INCIDENT_HEARTBEAT;
+    struct incident_step *existing = &self->early_loss;
+    if (!self->is_over) {
+        existing = incident_find_step(self, INCIDENT_HEARTBEAT, leader, true);
+        existing = existing != NULL ? existing
+                                    : incident_find_step(self, INCIDENT_NO_MAJORITY, leader, true);
     }
 
-    if (known != NULL && known->times > 0)
-        steps_repeat(known, before, event->t_us);
-    else if (self->over)
-        self->early_loss = steps_make(before, kind, event->t_us, leader);
+    if (existing != NULL && existing->repeat_count > 0)
+        incident_step_repeat(existing, before, event->t_us);
+    else if (self->is_over)
+        self->early_loss = incident_step_make(before, kind, event->t_us, leader);
     else
-        steps_add(self, before, kind, event->t_us, leader);
+        incident_add_step(self, before, kind, event->t_us, leader);
 }
 
 /* Does it matter how the node's attempts to become the leader go?  Not while it has a leader, and
  * not in the minority while another side can elect one. */
-static bool attempts_matter(const struct story *self, const struct state *state, uint8_t node,
+static bool attempts_matter(const struct incident *self, const struct state *state, uint8_t node,
                             int64_t t_us) {
-    if (self->over || state_is_led(state, node, t_us))
+    if (self->is_over || state_reaches_leader(state, node, t_us))
         return false;
     return state_reaches_quorum(state, node) || !state_is_quorum(state, state_connected(state));
 }
 
 /* Adds that a node starts a pre-vote.  Nodes that do so one after the other share a step, and a
  * node that tries again is only counted. */
-static void on_pre_vote(struct story *self, const struct state *before, const struct event *event) {
+static void on_pre_vote(struct incident *self, const struct state *before,
+                        const struct event *event) {
     if (!attempts_matter(self, before, event->node, event->t_us))
         return;
 
-    struct story_step *known = steps_find_naming(self, STORY_PRE_VOTE, event->node, NODE_NONE);
-    struct story_step *step = steps_newest(self, STORY_PRE_VOTE);
-    if (known != NULL)
-        steps_repeat(known, before, event->t_us);
+    struct incident_step *existing =
+        incident_find_involving(self, INCIDENT_PRE_VOTE, event->node, NODE_NONE);
+    struct incident_step *step = incident_newest_step(self, INCIDENT_PRE_VOTE);
+    if (existing != NULL)
+        incident_step_repeat(existing, before, event->t_us);
     else if (step != NULL)
-        steps_join(step, before, set_of(event->node), event->t_us);
+        incident_step_merge(step, before, set_of(event->node), event->t_us);
     else
-        steps_add(self, before, STORY_PRE_VOTE, event->t_us, event->node);
+        incident_add_step(self, before, INCIDENT_PRE_VOTE, event->t_us, event->node);
 }
 
 /* Adds that a node refuses a pre-vote or a candidate's request for votes, if this message shows it.
  * It drops the first, and passes the second on without its vote. */
-static void on_refusal(struct story *self, const struct state *before, const struct event *event) {
+static void on_denial(struct incident *self, const struct state *before,
+                      const struct event *event) {
     const bool is_drop = event->kind == EVENT_DROP;
     const uint8_t voter = is_drop ? event->to : event->from, candidate = event->origin;
     if (voter >= before->elect.nodes || voter == candidate)
         return;
 
-    const bool refuses = is_drop
-                             ? event->message == MESSAGE_PRE_VOTE && event->reason == DROP_NOT_FREE
-                             : event->message == MESSAGE_HEARTBEAT && reason_refuses(event->why) &&
-                                   before->node[candidate].role == ROLE_CANDIDATE;
-    if (!refuses || !attempts_matter(self, before, candidate, event->t_us))
+    const bool is_denied =
+        is_drop ? event->message == MESSAGE_PRE_VOTE && event->drop_reason == DROP_VOTE_STILL_VALID
+                : event->message == MESSAGE_HEARTBEAT && reason_rejects_vote(event->reason) &&
+                      before->node[candidate].role == ROLE_CANDIDATE;
+    if (!is_denied || !attempts_matter(self, before, candidate, event->t_us))
         return;
 
-    struct story_step step =
-        steps_make(before, is_drop ? STORY_DENY_PRE_VOTE : STORY_DENY, event->t_us, candidate);
-    step.who = set_of(voter);
-    step.reason = is_drop || event->why == WHY_NOT_FREE ? BECAUSE_OF_VOTE : BECAUSE_OF_TERM;
+    struct incident_step step = incident_step_make(
+        before, is_drop ? INCIDENT_DENY_PRE_VOTE : INCIDENT_DENY, event->t_us, candidate);
+    step.nodes = set_of(voter);
+    step.reason =
+        is_drop || event->reason == REASON_VOTE_STILL_VALID ? BECAUSE_OF_VOTE : BECAUSE_OF_TERM;
     if (step.reason == BECAUSE_OF_VOTE)
-        step.other = before->node[voter].voted;
+        step.other = before->node[voter].voted_for;
     if (step.reason == BECAUSE_OF_VOTE && step.other == NODE_NONE)
         step.reason = BECAUSE_UNKNOWN; /* it has forgotten for whom, or the trace is foreign */
 
@@ -199,36 +209,38 @@ static void on_refusal(struct story *self, const struct state *before, const str
     const bool is_overtaken = is_drop && step.other < before->elect.nodes &&
                               state_status(before, step.other, event->t_us) == STATUS_CANDIDATE;
     if (!is_overtaken)
-        steps_add_refusal(self, before, &step);
+        incident_add_denial(self, before, &step);
 }
 
 /* Adds the step for a change of role in the built-in election: a node asks for votes, gives up
  * without a majority, or steps down. */
-static void on_role(struct story *self, const struct state *before, const struct event *event) {
+static void on_role(struct incident *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
     if (event->role == ROLE_CANDIDATE) {
-        extend(self, before, STORY_PRE_VOTE, node);
-        struct story_step *ask = steps_add_or_repeat(self, before, STORY_ASK, event->t_us, node);
-        if (ask->times == 1)
-            ask->term = event->term;
+        extend(self, before, INCIDENT_PRE_VOTE, node);
+        struct incident_step *request =
+            incident_add_or_repeat(self, before, INCIDENT_REQUEST_VOTES, event->t_us, node);
+        if (request->repeat_count == 1)
+            request->term = event->term;
     }
 
-    if (event->role != ROLE_FOLLOWER || event->why == WHY_RESIGNED)
+    if (event->role != ROLE_FOLLOWER || event->reason == REASON_RESIGNED)
         return;
 
-    if (event->why == WHY_NEVER_LED && !self->over) {
-        extend(self, before, STORY_ASK, node);
-        steps_add_or_repeat(self, before, STORY_GIVE_UP, event->t_us, node);
-    } else if (event->why == WHY_LEASE_ENDED) {
+    if (event->reason == REASON_CANDIDATE_TIMEOUT && !self->is_over) {
+        extend(self, before, INCIDENT_REQUEST_VOTES, node);
+        incident_add_or_repeat(self, before, INCIDENT_GIVE_UP, event->t_us, node);
+    } else if (event->reason == REASON_LEASE_EXPIRED) {
         /* Its own clock may end the lease before the cluster's does. */
-        if (state_leads(before, node, event->t_us))
-            add_lapse(self, before, node, event->t_us);
+        if (state_is_leader(before, node, event->t_us))
+            add_lease_expiry(self, before, node, event->t_us);
         /* Let the lapse's range of events include this change of role. */
-        struct story_step *lapse = self->over ? NULL : steps_find(self, STORY_LAPSE, node, true);
-        if (lapse != NULL)
-            lapse->last = before->events;
-    } else if (state_leads(before, node, event->t_us)) {
-        steps_add(self, before, STORY_STEP_DOWN, event->t_us, node);
+        struct incident_step *expiry =
+            self->is_over ? NULL : incident_find_step(self, INCIDENT_LEASE_EXPIRED, node, true);
+        if (expiry != NULL)
+            expiry->last_event = before->events;
+    } else if (state_is_leader(before, node, event->t_us)) {
+        incident_add_step(self, before, INCIDENT_STEP_DOWN, event->t_us, node);
     }
 }
 
@@ -236,56 +248,59 @@ static void on_role(struct story *self, const struct state *before, const struct
 
 /* Moves the step `lead` before the violations of the same instant.  A program reports its role
  * before its lease, so a term's second leader is found before it leads. */
-static void put_before_violations(struct story *self, struct story_step *lead) {
-    for (; lead > self->step + 1 && lead[-1].kind == STORY_VIOLATION; lead--) {
+static void put_before_violations(struct incident *self, struct incident_step *lead) {
+    for (; lead > self->steps + 1 && lead[-1].kind == INCIDENT_VIOLATION; lead--) {
         if (lead[-1].t_us != lead->t_us)
             return;
 
-        const struct story_step violation = lead[-1];
+        const struct incident_step violation = lead[-1];
         lead[-1] = *lead;
-        lead[-1].first = violation.first;
+        lead[-1].first_event = violation.first_event;
         *lead = violation;
     }
 }
 
 /* Adds that a node leads, if this is its first valid lease.  Programs can also be the leader
  * without one, and take a new one after a gap. */
-static void on_lease(struct story *self, const struct state *before, const struct event *event) {
+static void on_lease(struct incident *self, const struct state *before, const struct event *event) {
     const uint8_t node = event->node;
-    struct story_node *own = &self->node[node];
-    const bool was_valid = state_leads(before, node, event->t_us);
+    struct incident_node *tracked = &self->node[node];
+    const bool was_valid = state_is_leader(before, node, event->t_us);
     /* A lease shows that an earlier lost heartbeat did no harm. */
-    self->early_loss.times = 0;
-    own->lease_event = before->events;
-    own->has_led &= before->node[node].led;
+    self->early_loss.repeat_count = 0;
+    tracked->lease_event = before->events;
+    tracked->has_led &= before->node[node].has_led;
     /* A program may lead in a new term without having been anything else in between. */
     if (before->subject->reports_roles)
-        own->has_led &= before->node[node].lease_term == event->term;
+        tracked->has_led &= before->node[node].lease_term == event->term;
     if (before->node[node].role != ROLE_LEADER)
         return;
 
     if (event->lease_until_us <= event->t_us) {
-        if (was_valid || !before->node[node].led)
-            steps_add(self, before, STORY_NO_LEASE, event->t_us, node);
-    } else if (!own->has_led) {
-        extend(self, before, STORY_ASK, node);
-        struct story_step *lead = steps_add(self, before, STORY_LEAD, event->t_us, node);
+        if (was_valid || !before->node[node].has_led)
+            incident_add_step(self, before, INCIDENT_NO_LEASE, event->t_us, node);
+    } else if (!tracked->has_led) {
+        extend(self, before, INCIDENT_REQUEST_VOTES, node);
+        struct incident_step *lead =
+            incident_add_step(self, before, INCIDENT_LEAD, event->t_us, node);
         lead->term = event->term;
         lead->votes = state_votes(before, event->votes);
         if (!before->has_many_leaders)
-            lead->rival = set_first(set_without(state_leaders(before, event->t_us), node));
-        programs_story_reason(self, before, event, lead);
+            lead->competing_leader =
+                set_first(set_without(state_leaders(before, event->t_us), node));
+        incident_programs_set_reason(self, before, event, lead);
         put_before_violations(self, lead);
-        own->has_led = true;
+        tracked->has_led = true;
     } else if (!was_valid) {
-        steps_add(self, before, STORY_NEW_LEASE, event->t_us, node);
+        incident_add_step(self, before, INCIDENT_NEW_LEASE, event->t_us, node);
     }
 }
 
-/* Do all nodes of a STORY_FOLLOW still follow its leader? */
-static bool still_follow(const struct story_step *step, const struct state *state, int64_t t_us) {
+/* Do all nodes of a INCIDENT_FOLLOW still follow its leader? */
+static bool still_follow(const struct incident_step *step, const struct state *state,
+                         int64_t t_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (set_has(step->who, i) && state_acknowledged(state, i, t_us) != step->node)
+        if (set_has(step->nodes, i) && state_accepted_leader(state, i, t_us) != step->node)
             return false;
     }
 
@@ -294,9 +309,10 @@ static bool still_follow(const struct story_step *step, const struct state *stat
 
 /* Adds that a node has found a leader that is new to it, by a VOTE of the built-in election or a
  * program's FOLLOW.  Nodes that find the same leader at nearly the same time share a step. */
-static void on_follow(struct story *self, const struct state *before, const struct event *event) {
+static void on_follow(struct incident *self, const struct state *before,
+                      const struct event *event) {
     const uint8_t leader = event->leader;
-    if (self->over || leader == event->node || leader >= before->elect.nodes)
+    if (self->is_over || leader == event->node || leader >= before->elect.nodes)
         return;
 
     /* A program that names the same leader again says nothing new.  A vote counts as following
@@ -304,113 +320,122 @@ static void on_follow(struct story *self, const struct state *before, const stru
     if (event->kind == EVENT_FOLLOW && before->node[event->node].follows == leader)
         return;
     if (event->kind == EVENT_VOTE &&
-        (!state_leads(before, leader, event->t_us) ||
-         state_acknowledged(before, event->node, event->t_us) == leader))
+        (!state_is_leader(before, leader, event->t_us) ||
+         state_accepted_leader(before, event->node, event->t_us) == leader))
         return;
 
-    struct story_step *known = steps_find_naming(self, STORY_FOLLOW, event->node, leader);
-    struct story_step *step = steps_joinable(self, before, STORY_FOLLOW, event->t_us);
-    if (known != NULL)
-        steps_repeat(known, before, event->t_us);
+    struct incident_step *existing =
+        incident_find_involving(self, INCIDENT_FOLLOW, event->node, leader);
+    struct incident_step *step =
+        incident_mergeable_step(self, before, INCIDENT_FOLLOW, event->t_us);
+    if (existing != NULL)
+        incident_step_repeat(existing, before, event->t_us);
     else if (step != NULL && step->node == leader && still_follow(step, before, event->t_us))
-        steps_join(step, before, set_of(event->node), event->t_us);
+        incident_step_merge(step, before, set_of(event->node), event->t_us);
     else
-        steps_add(self, before, STORY_FOLLOW, event->t_us, leader)->who = set_of(event->node);
+        incident_add_step(self, before, INCIDENT_FOLLOW, event->t_us, leader)->nodes =
+            set_of(event->node);
 }
 
 /* ---- damage, and two leaders ---- */
 
 /* Adds or repeats a step for a refused write or a violation, and returns it.  Damage never begins
  * an incident: it is added to the last one even if that is over. */
-static struct story_step *add_damage(struct story *self, const struct state *before,
-                                     const struct event *event, int kind) {
-    const uint8_t node = kind == STORY_REFUSED ? event->node : NODE_NONE;
-    const uint8_t property = kind == STORY_VIOLATION ? event->property : 0;
-    for (struct story_step *step = self->step; step < self->step + self->count; step++) {
+static struct incident_step *add_damage(struct incident *self, const struct state *before,
+                                        const struct event *event, int kind) {
+    const uint8_t node = kind == INCIDENT_WRITE_REFUSED ? event->node : NODE_NONE;
+    const uint8_t property = kind == INCIDENT_VIOLATION ? event->property : 0;
+    for (struct incident_step *step = self->steps; step < self->steps + self->count; step++) {
         if (step->kind == kind && step->node == node && step->property == property) {
-            steps_repeat(step, before, event->t_us);
+            incident_step_repeat(step, before, event->t_us);
             return step;
         }
     }
 
     /* Some violations are known only in hindsight. */
-    const int64_t t_us = kind == STORY_VIOLATION ? event_violated_us(event) : event->t_us;
-    struct story_step *step = steps_insert(self, steps_make(before, kind, t_us, node));
+    const int64_t t_us = kind == INCIDENT_VIOLATION ? event_violated_us(event) : event->t_us;
+    struct incident_step *step =
+        incident_insert_step(self, incident_step_make(before, kind, t_us, node));
     step->property = property;
     return step;
 }
 
-static bool names_all(const struct story_step *step, int kind, struct node_set nodes) {
-    return step->kind == kind && set_is_empty(set_minus(nodes, step->who));
+static bool names_all(const struct incident_step *step, int kind, struct node_set nodes) {
+    return step->kind == kind && set_is_empty(set_minus(nodes, step->nodes));
 }
 
 /* Has the incident told of all these nodes in a step of this kind, since one of them last began to
  * lead? */
-static bool tells_of(const struct story *self, enum story_kind kind, struct node_set nodes) {
-    const struct story_step *dropped = &self->dropped_leaders;
-    const bool was_dropped = !self->over && dropped->times > 0 && names_all(dropped, kind, nodes);
+static bool has_step_for(const struct incident *self, enum incident_step_kind kind,
+                         struct node_set nodes) {
+    const struct incident_step *dropped = &self->dropped_leaders;
+    const bool was_dropped =
+        !self->is_over && dropped->repeat_count > 0 && names_all(dropped, kind, nodes);
 
-    for (int i = self->count - 1; i >= 0 && !self->over; i--) {
-        const struct story_step *step = &self->step[i];
+    for (int i = self->count - 1; i >= 0 && !self->is_over; i--) {
+        const struct incident_step *step = &self->steps[i];
         if (names_all(step, kind, nodes))
             return true;
         /* Primaries come apart by a fault of the links, and not by an election. */
-        if (kind == STORY_APART && (step->kind == STORY_HEAL || step->kind == STORY_HEAL_SOME))
+        if (kind == INCIDENT_PRIMARIES_SPLIT &&
+            (step->kind == INCIDENT_HEAL || step->kind == INCIDENT_HEAL_SOME))
             return false;
-        if (step->kind == STORY_LEAD && set_has(nodes, step->node))
-            return was_dropped && dropped->first > step->first;
+        if (step->kind == INCIDENT_LEAD && set_has(nodes, step->node))
+            return was_dropped && dropped->first_event > step->first_event;
     }
 
     return was_dropped;
 }
 
 /* Adds a step about several nodes that lead, which rests on their leases. */
-static void add_leading(struct story *self, const struct state *state, enum story_kind kind,
-                        struct node_set who, int64_t t_us) {
-    struct story_step *step = steps_add(self, state, kind, t_us, NODE_NONE);
-    step->who = who;
-    step->basis_count = 0;
+static void add_leading(struct incident *self, const struct state *state,
+                        enum incident_step_kind kind, struct node_set nodes, int64_t t_us) {
+    struct incident_step *step = incident_add_step(self, state, kind, t_us, NODE_NONE);
+    step->nodes = nodes;
+    step->evidence_count = 0;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (set_has(who, i))
-            steps_rest_on(step, self->node[i].lease_event);
+        if (set_has(nodes, i))
+            incident_step_add_evidence(step, self->node[i].lease_event);
     }
 }
 
 /* Adds that these nodes claim to lead at once since since_us, or that they are in a split brain,
  * unless the story says so already.  Roles that are polled cannot show a split brain, so there it
  * is up to the subject to tell of one. */
-static void add_two_leaders(struct story *self, const struct state *state, struct node_set leaders,
-                            int64_t since_us, int64_t now_us) {
+static void add_two_leaders(struct incident *self, const struct state *state,
+                            struct node_set leaders, int64_t since_us, int64_t now_us) {
     const struct node_set split =
         state->subject->is_polled ? SET_EMPTY : summary_split_brain_at(state, now_us);
-    const enum story_kind claim = state->has_many_leaders ? STORY_APART : STORY_TWO_LEADERS;
-    const enum story_kind kind = set_is_empty(split) ? claim : STORY_SPLIT_BRAIN;
-    const struct node_set who = set_is_empty(split) ? leaders : split;
-    if (tells_of(self, STORY_SPLIT_BRAIN, who) || tells_of(self, kind, who))
+    const enum incident_step_kind claim =
+        state->has_many_leaders ? INCIDENT_PRIMARIES_SPLIT : INCIDENT_TWO_LEADERS;
+    const enum incident_step_kind kind = set_is_empty(split) ? claim : INCIDENT_SPLIT_BRAIN;
+    const struct node_set nodes = set_is_empty(split) ? leaders : split;
+    if (has_step_for(self, INCIDENT_SPLIT_BRAIN, nodes) || has_step_for(self, kind, nodes))
         return;
 
-    add_leading(self, state, kind, who, since_us);
+    add_leading(self, state, kind, nodes, since_us);
 }
 
 /* Adds a violation as damage.  One of S2 (single leader) is told by naming the leaders instead,
  * and, if they only claim to lead, by saying that this has exceeded its limit. */
-static void on_violation(struct story *self, const struct state *before,
+static void on_violation(struct incident *self, const struct state *before,
                          const struct event *event) {
-    const struct availability *acting = &before->availability;
+    const struct availability *availability = &before->availability;
     const struct node_set leaders = state_leaders(before, event->t_us);
     const uint8_t property = event->property;
 
     /* N1 (program) has a step of its own, from the ERROR. */
-    if (property == PROPERTY_N1 || property >= PROPERTY_COUNT)
+    if (property == PROPERTY_NODE_PROTOCOL || property >= PROPERTY_COUNT)
         return;
 
-    if (property != PROPERTY_S2 || !leaders_are_several(leaders)) {
-        add_damage(self, before, event, STORY_VIOLATION);
-    } else if (acting->are_rivals && acting->until_us == TIME_NEVER &&
-               acting->since_us < event->t_us) {
-        add_two_leaders(self, before, acting->leaders, acting->since_us, acting->since_us);
-        if (!tells_of(self, STORY_SPLIT_BRAIN, acting->leaders))
-            add_damage(self, before, event, STORY_VIOLATION)->reason = BECAUSE_LASTS_TOO_LONG;
+    if (property != PROPERTY_SINGLE_LEADER || !leaders_are_several(leaders)) {
+        add_damage(self, before, event, INCIDENT_VIOLATION);
+    } else if (availability->has_conflict && availability->until_us == TIME_NEVER &&
+               availability->since_us < event->t_us) {
+        add_two_leaders(self, before, availability->leaders, availability->since_us,
+                        availability->since_us);
+        if (!has_step_for(self, INCIDENT_SPLIT_BRAIN, availability->leaders))
+            add_damage(self, before, event, INCIDENT_VIOLATION)->reason = BECAUSE_OVERLAP_EXCEEDED;
     } else {
         add_two_leaders(self, before, leaders, event->t_us, event->t_us);
     }
@@ -421,79 +446,85 @@ static void on_violation(struct story *self, const struct state *before,
 /* Adds that the vote of `node` for a former leader has expired at t_us.  It is told once for each
  * leader and term, and only if it matters: the node is awake, has no leader, and is connected to a
  * quorum. */
-static void add_free(struct story *self, const struct state *state, uint8_t node, int64_t t_us) {
+static void add_vote_expiry(struct incident *self, const struct state *state, uint8_t node,
+                            int64_t t_us) {
     const struct state_node *voter = &state->node[node];
-    if (self->over || !voter->live || voter->paused || voter->voted == node ||
-        voter->voted == NODE_NONE)
+    if (self->is_over || !voter->live || voter->paused || voter->voted_for == node ||
+        voter->voted_for == NODE_NONE)
         return;
 
-    for (const struct story_step *step = self->step; step < self->step + self->count; step++) {
-        if (step->kind == STORY_FREE && step->node == voter->voted && step->term == voter->term)
+    for (const struct incident_step *step = self->steps; step < self->steps + self->count; step++) {
+        if (step->kind == INCIDENT_VOTE_EXPIRED && step->node == voter->voted_for &&
+            step->term == voter->term)
             return;
     }
 
-    if (!state_reaches_quorum(state, node) || state_is_led(state, node, t_us))
+    if (!state_reaches_quorum(state, node) || state_reaches_leader(state, node, t_us))
         return;
 
-    struct story_step *step = steps_add(self, state, STORY_FREE, t_us, voter->voted);
+    struct incident_step *step =
+        incident_add_step(self, state, INCIDENT_VOTE_EXPIRED, t_us, voter->voted_for);
     step->term = voter->term;
     step->other = node;
-    rest_only_on(step, self->node[node].vote_event);
+    set_sole_evidence(step, self->node[node].vote_event);
 }
 
 /* Adds that no side has a quorum, if so, or that one will have as soon as the membership has caught
  * up; each only once until the next leader.  It waits for a hop after the last cause, because
  * further commands may belong to the same change. */
-static void add_stuck(struct story *self, const struct state *state, int64_t now_us) {
-    if (now_us <= steps_last_cause_us(self, false) + state->elect.timers.hop_us)
+static void add_no_quorum(struct incident *self, const struct state *state, int64_t now_us) {
+    if (now_us <= incident_last_cause_us(self, false) + state->elect.timers.hop_us)
         return;
 
     const struct node_set largest = state_connected(state);
     if (!set_is_empty(largest) && state_is_quorum(state, largest))
         return;
 
-    int kind = state_quorum_is_coming(state) ? STORY_ADJUST : STORY_STUCK;
+    int kind = state_quorum_is_pending(state) ? INCIDENT_QUORUM_PENDING : INCIDENT_NO_QUORUM;
     if (set_is_empty(largest))
-        kind = STORY_ALL_DOWN;
-    for (int i = self->count - 1; i >= 0 && self->step[i].kind != STORY_LEAD; i--) {
-        if (self->step[i].kind == kind)
+        kind = INCIDENT_ALL_DOWN;
+    for (int i = self->count - 1; i >= 0 && self->steps[i].kind != INCIDENT_LEAD; i--) {
+        if (self->steps[i].kind == kind)
             return;
     }
 
     /* It has been true since the last change, and is not dated by the end of the wait. */
-    const int64_t since_us = time_max(self->change_us, self->step[self->count - 1].t_us);
-    rest_only_on(steps_add(self, state, kind, since_us, NODE_NONE), self->change_event);
+    const int64_t since_us = time_max(self->change_us, self->steps[self->count - 1].t_us);
+    set_sole_evidence(incident_add_step(self, state, kind, since_us, NODE_NONE),
+                      self->change_event);
 }
 
 /* Adds who the voters are, if the nodes have changed that. */
-static void add_voters(struct story *self, const struct state *state) {
-    const struct node_set told =
+static void add_voters(struct incident *self, const struct state *state) {
+    const struct node_set reported =
         set_is_empty(self->voters) ? set_all(state->elect.nodes) : self->voters;
     /* Without a list the roles decide, and those have steps of their own. */
     if (set_is_empty(state->voters.list) || state->events == 0 ||
-        set_equal(told, state_voters(state)))
+        set_equal(reported, state_voters(state)))
         return;
 
     self->voters = state_voters(state);
-    struct story_step *step = steps_add(self, state, STORY_VOTERS, state->now_us, NODE_NONE);
-    step->list = self->voters;
-    rest_only_on(step, state->events - 1);
+    struct incident_step *step =
+        incident_add_step(self, state, INCIDENT_VOTERS, state->now_us, NODE_NONE);
+    step->voter_set = self->voters;
+    set_sole_evidence(step, state->events - 1);
 }
 
 /* Does this program lead steadily, so that the incident is over?  What it needs to lead is
  * unknown.  It is steady if all follow it, or if it has led for a while: some nodes may be cut
  * off, and not all report their leader.  It is not while it cannot commit or has not renewed its
  * lease, while a disk hangs, a node is on its way back, or its side has a candidate. */
-static bool is_steady_program(struct story *self, const struct state *state, uint8_t leader,
+static bool is_steady_program(struct incident *self, const struct state *state, uint8_t leader,
                               int64_t now_us) {
-    enum { WHILE_HOPS = 100 };
+    enum { STEADY_HOPS = 100 };
     const struct state_node *node = &state->node[leader];
-    const int64_t caused_us = steps_last_cause_us(self, false);
+    const int64_t caused_us = incident_last_cause_us(self, false);
     const int64_t since_us = time_max(caused_us, state->availability.since_us);
-    const struct node_set awake = state_awake(state), side = state_component(state, leader);
+    const struct node_set awake = state_running(state), side = state_component(state, leader);
     if (node->paused || !set_is_empty(state_stuck_disks(state)) || !state_can_commit(state, leader))
         return false;
-    if (node->lease_us != TIME_NEVER && node->leased_us < steps_last_cause_us(self, true))
+    if (node->lease_until_us != TIME_NEVER &&
+        node->lease_granted_us < incident_last_cause_us(self, true))
         return false;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -512,87 +543,90 @@ static bool is_steady_program(struct story *self, const struct state *state, uin
     }
 
     /* That all still name the same leader says nothing before they can have noticed the cause. */
-    const bool has_noticed = steps_find(self, STORY_LEAD, leader, true) != NULL ||
+    const bool has_noticed = incident_find_step(self, INCIDENT_LEAD, leader, true) != NULL ||
                              now_us >= time_plus(caused_us, state->elect.timers.vote_timeout_us);
     return (has_noticed && set_equal(side, awake) &&
-            state_agreed(state, awake, now_us) == leader) ||
-           now_us >= time_plus(since_us, WHILE_HOPS * state->elect.timers.hop_us);
+            state_agreed_leader(state, awake, now_us) == leader) ||
+           now_us >= time_plus(since_us, STEADY_HOPS * state->elect.timers.hop_us);
 }
 
 /* Does the only leader lead steadily, so that the incident is over?  It does if it has had a
  * majority since the last harm, and every node that can know it does.  With one-way cuts that
  * may never happen; then it is enough that it keeps leading for P. */
-static bool is_steady(struct story *self, const struct state *state, uint8_t leader,
+static bool is_steady(struct incident *self, const struct state *state, uint8_t leader,
                       int64_t now_us) {
     if (!state->subject->has_known_rules)
         return is_steady_program(self, state, leader, now_us);
 
     /* When the heartbeat left that granted the lease, which runs on the leader's own clock. */
     const int64_t rate_ppm = PPM_PER_ONE + state->drift_ppm[leader],
-                  own_us = state->elect.timers.lease_us;
-    /* The lease's length in the cluster's time is own_us * PPM_PER_ONE / rate_ppm, computed in
-     * two parts so that it cannot overflow. */
-    const int64_t lease_us =
-        own_us / rate_ppm * PPM_PER_ONE + own_us % rate_ppm * PPM_PER_ONE / rate_ppm;
-    const int64_t sent_us = state->node[leader].lease_us - lease_us;
-    if (sent_us < steps_last_cause_us(self, true))
+                  local_lease_us = state->elect.timers.lease_us;
+    /* The lease's length in the cluster's time is local_lease_us * PPM_PER_ONE / rate_ppm, computed
+     * in two parts so that it cannot overflow. */
+    const int64_t lease_us = local_lease_us / rate_ppm * PPM_PER_ONE +
+                             local_lease_us % rate_ppm * PPM_PER_ONE / rate_ppm;
+    const int64_t sent_us = state->node[leader].lease_until_us - lease_us;
+    if (sent_us < incident_last_cause_us(self, true))
         return false;
 
     const struct node_set side = state_component(state, leader);
-    const bool agreed = state_agreed(state, side, now_us) == leader;
+    const bool agreed = state_agreed_leader(state, side, now_us) == leader;
 
     /* Without a quorum each side has a leader of its own. */
     if (state->elect.policy == QUORUM_NONE)
-        return agreed && set_equal(side, state_awake(state));
+        return agreed && set_equal(side, state_running(state));
 
-    const struct story_step *lead = steps_find(self, STORY_LEAD, leader, true);
-    const int64_t since_us = lead != NULL ? lead->t_us : steps_last_cause_us(self, false);
+    const struct incident_step *lead = incident_find_step(self, INCIDENT_LEAD, leader, true);
+    const int64_t since_us = lead != NULL ? lead->t_us : incident_last_cause_us(self, false);
     return agreed || sent_us > since_us + state->elect.timers.vote_timeout_us;
 }
 
 /* Ends the incident with its leader, apart from any damage. */
-static void end_incident(struct story *self, const struct state *state, uint8_t leader,
+static void end_incident(struct incident *self, const struct state *state, uint8_t leader,
                          int64_t now_us) {
-    const struct story_step *last = &self->step[self->count - 1];
-    while (last > self->step && (story_step_has(last, IS_DAMAGE) || last->kind == STORY_OWN_ROLE))
+    const struct incident_step *last = &self->steps[self->count - 1];
+    while (last > self->steps &&
+           (incident_step_has(last, IS_DAMAGE) || last->kind == INCIDENT_CUSTOM_ROLE))
         last--;
 
-    const bool names_leader =
-        last->kind == STORY_LEAD || last->kind == STORY_NEW_LEASE || last->kind == STORY_FOLLOW;
+    const bool names_leader = last->kind == INCIDENT_LEAD || last->kind == INCIDENT_NEW_LEASE ||
+                              last->kind == INCIDENT_FOLLOW;
     if (state->has_many_leaders) {
-        add_leading(self, state, STORY_PRIMARIES, state->availability.leaders, now_us);
+        add_leading(self, state, INCIDENT_PRIMARIES, state->availability.leaders, now_us);
     } else if (!names_leader || last->node != leader) {
-        struct story_step *step = steps_add(self, state, STORY_STILL_LEAD, now_us, leader);
+        struct incident_step *step =
+            incident_add_step(self, state, INCIDENT_STILL_LEAD, now_us, leader);
         step->term = state->node[leader].lease_term;
         step->votes = state_votes(state, state->node[leader].votes);
-        rest_only_on(step, self->node[leader].lease_event);
+        set_sole_evidence(step, self->node[leader].lease_event);
     }
 
-    self->over = true;
-    self->early_loss.times = 0;
+    self->is_over = true;
+    self->early_loss.repeat_count = 0;
 }
 
 /* Looks at the nodes once all events of the instant now_us are in.  Adds a step if two lead or
  * if no side can elect, and ends the incident if one node leads steadily.  If the instant
- * `may_go_on`, two leaders may be gone before any time has passed. */
-static void settle(struct story *self, const struct state *state, int64_t now_us, bool may_go_on) {
+ * `may_have_more_events`, two leaders may be gone before any time has passed. */
+static void evaluate_instant(struct incident *self, const struct state *state, int64_t now_us,
+                             bool may_have_more_events) {
     enum { POLL_US = 500000 }; /* the nodes are not all polled at the same instant */
-    const struct availability *acting = &state->availability;
+    const struct availability *availability = &state->availability;
     const struct node_set leaders = state_leaders(state, now_us);
     const uint8_t count = set_count(leaders), leader = state_leader(state, now_us);
     add_voters(self, state);
 
     /* Polled members may seem to lead together for a moment, so there the conflict has to last. */
-    if (!state->subject->is_polled && leaders_are_several(leaders) && !may_go_on)
+    if (!state->subject->is_polled && leaders_are_several(leaders) && !may_have_more_events)
         add_two_leaders(self, state, leaders, now_us, now_us);
-    else if (leaders_are_several(leaders) && acting->are_rivals &&
-             now_us - acting->since_us > POLL_US)
-        add_two_leaders(self, state, acting->leaders, acting->since_us, now_us);
+    else if (leaders_are_several(leaders) && availability->has_conflict &&
+             now_us - availability->since_us > POLL_US)
+        add_two_leaders(self, state, availability->leaders, availability->since_us, now_us);
 
-    if (self->over)
+    if (self->is_over)
         return;
     if (count == 0)
-        add_stuck(self, state, now_us);
+        add_no_quorum(self, state, now_us);
     if (count > 0 && !state_leaders_conflict(state, leaders) &&
         is_steady(self, state, leader, now_us))
         end_incident(self, state, leader, now_us);
@@ -600,44 +634,45 @@ static void settle(struct story *self, const struct state *state, int64_t now_us
 
 /* Adds what time alone has done between the last event and now_us: leases and votes end.  It
  * visits each instant at which one does. */
-static void pass_time(struct story *self, const struct state *state, int64_t now_us,
-                      bool may_go_on) {
-    const struct subject_tell *tell = subject_tell_of(state->subject);
-    if (tell->story_time != NULL && tell->story_time(self, state, now_us))
+static void advance_time(struct incident *self, const struct state *state, int64_t now_us,
+                         bool may_have_more_events) {
+    const struct subject_describe *hooks = subject_describe_of(state->subject);
+    if (hooks->on_incident_time != NULL && hooks->on_incident_time(self, state, now_us))
         return;
 
     int64_t t_us = state->now_us;
-    settle(self, state, t_us, may_go_on && t_us == now_us);
+    evaluate_instant(self, state, t_us, may_have_more_events && t_us == now_us);
     for (;;) {
         t_us = state_next_change(state, t_us);
         if (t_us > now_us || t_us == TIME_NEVER)
             break;
 
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
-            if (state->node[i].led && state->node[i].lease_us == t_us)
-                add_lapse(self, state, i, t_us);
+            if (state->node[i].has_led && state->node[i].lease_until_us == t_us)
+                add_lease_expiry(self, state, i, t_us);
         }
 
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
             if (state->node[i].vote_until_us == t_us)
-                add_free(self, state, i, t_us);
+                add_vote_expiry(self, state, i, t_us);
         }
 
-        settle(self, state, t_us, may_go_on && t_us == now_us);
+        evaluate_instant(self, state, t_us, may_have_more_events && t_us == now_us);
     }
 
     if (now_us > state->now_us)
-        settle(self, state, now_us, may_go_on);
+        evaluate_instant(self, state, now_us, may_have_more_events);
 }
 
-void story_time(struct story *self, const struct state *state, int64_t now_us) {
-    pass_time(self, state, now_us, false);
+void incident_on_time(struct incident *self, const struct state *state, int64_t now_us) {
+    advance_time(self, state, now_us, false);
 }
 
 /* ---- events ---- */
 
 /* Remembers the events that later steps may rest on. */
-static void note_event(struct story *self, const struct state *before, const struct event *event) {
+static void record_event(struct incident *self, const struct state *before,
+                         const struct event *event) {
     const enum event_kind kind = event->kind;
     if (kind == EVENT_START || kind == EVENT_STOP || kind == EVENT_PAUSE || kind == EVENT_RESUME ||
         kind == EVENT_HANG || kind == EVENT_MEMBERSHIP ||
@@ -651,15 +686,15 @@ static void note_event(struct story *self, const struct state *before, const str
 }
 
 /* Adds the step for an event that only the built-in election has in this form. */
-static void on_election_event(struct story *self, const struct state *before,
+static void on_election_event(struct incident *self, const struct state *before,
                               const struct event *event) {
     /* `origin` is the node that started the message; NODE_NONE is above every node's number. */
     const bool is_message = (event->kind == EVENT_SEND || event->kind == EVENT_DROP) &&
                             event->origin < before->elect.nodes;
     if (is_message && event->kind == EVENT_DROP && event->message == MESSAGE_HEARTBEAT)
         on_heartbeat_drop(self, before, event);
-    else if (is_message && !self->over)
-        on_refusal(self, before, event);
+    else if (is_message && !self->is_over)
+        on_denial(self, before, event);
     if (event->node >= before->elect.nodes)
         return;
 
@@ -671,24 +706,25 @@ static void on_election_event(struct story *self, const struct state *before,
         on_follow(self, before, event);
     /* A write that the resource did not accept was stopped by fencing. */
     if (event->kind == EVENT_WRITE && !event->accepted)
-        add_damage(self, before, event, STORY_REFUSED);
+        add_damage(self, before, event, INCIDENT_WRITE_REFUSED);
 }
 
-void story_event(struct story *self, const struct state *before, const struct event *event) {
-    const struct subject_tell *tell = subject_tell_of(before->subject);
+void incident_on_event(struct incident *self, const struct state *before,
+                       const struct event *event) {
+    const struct subject_describe *hooks = subject_describe_of(before->subject);
     const bool reports_roles = before->subject->reports_roles;
 
     /* An instant is complete when time moves on, and before a command. */
     if (event->t_us > before->now_us || event->kind == EVENT_COMMAND)
-        pass_time(self, before, event->t_us, true);
+        advance_time(self, before, event->t_us, true);
 
-    note_event(self, before, event);
-    causes_event(self, before, event);
-    if (tell->story_event != NULL && tell->story_event(self, before, event))
+    record_event(self, before, event);
+    incident_causes_on_event(self, before, event);
+    if (hooks->on_incident_event != NULL && hooks->on_incident_event(self, before, event))
         return;
 
     if (reports_roles)
-        programs_story_event(self, before, event);
+        incident_programs_on_event(self, before, event);
     else
         on_election_event(self, before, event);
 

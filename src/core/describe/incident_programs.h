@@ -7,9 +7,9 @@
 
 /* Adds the steps for a report of a role or of voters, and for a message that refuses a vote.
  * `before` is the state before the event. */
-void programs_story_event(struct story *self, const struct state *before,
-                          const struct event *event);
+void incident_programs_on_event(struct incident *self, const struct state *before,
+                                const struct event *event);
 
 /* Gives a step for this event of a program the message that it followed as its reason, if any. */
-void programs_story_reason(const struct story *self, const struct state *before,
-                           const struct event *event, struct story_step *step);
+void incident_programs_set_reason(const struct incident *self, const struct state *before,
+                                  const struct event *event, struct incident_step *step);

@@ -23,87 +23,87 @@
  * are put together by a function. */
 static const struct {
     const char *brief, *full;
-} claims[STORY_OWN] = {
-    [STORY_START] = { "@ {starts|start}", NULL },
-    [STORY_KILL] = { "@ {is|are} killed", NULL },
-    [STORY_CRASH] = { "@ {crashes|crash}", NULL },
-    [STORY_SHUTDOWN] = { "shutdown of @", "@ {is|are} asked to shut down" },
-    [STORY_SHUT_DOWN] = { "@ {has|have} shut down", NULL },
-    [STORY_ENDED] = { "@ {has|have} ended", "@ ended by {itself|themselves}" },
-    [STORY_ERROR] = { "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol" },
-    [STORY_REVIVE] = { "@ {is|are} back", NULL },
-    [STORY_RESTART] = { "@ {starts|start} again", NULL },
-    [STORY_BACK] = { "@ {is|are} back", NULL },
-    [STORY_WIPED] = { "@ {starts|start} empty",
-                      "@ {starts with an empty disk|start with empty disks}" },
-    [STORY_PAUSE] = { "@ {is|are} paused", NULL },
-    [STORY_HANG] = { "@ {waits|wait} for disk", "@ {waits for its disk|wait for their disks}" },
-    [STORY_RESUME] = { "@ {resumes|resume}", NULL },
-    [STORY_RESIGN] = { "@ {resigns|resign}", NULL },
-    [STORY_ASKED_TO_RESIGN] = { "@ asked to resign", "@ {is|are} asked to resign" },
-    [STORY_UNPLUG] = { "@ {is|are} unplugged", NULL },
-    [STORY_PLUG] = { "@ {is|are} plugged in", NULL },
-    [STORY_HEAL] = { "links are healed", "all links are healed" },
-    [STORY_JOIN] = { "$ joins", "$ joins, so the quorum is larger" },
-    [STORY_VOTERS] = { "voters: #", "the voters: #" },
-    [STORY_VIEW] = { "@: new voters", "@ {takes|take} # for the voters" },
-    [STORY_HEARTBEAT] = { "heartbeat lost", "$'s heartbeat is lost" },
-    [STORY_NO_MAJORITY] = { "heartbeat fails", "$'s heartbeat finds no majority" },
-    [STORY_LAPSE] = { "$'s lease expires", NULL },
-    [STORY_NO_LEASE] = { "$ has no lease", "$ is the leader without a lease" },
-    [STORY_NEW_LEASE] = { "$ has a new lease", NULL },
-    [STORY_FREE] = { "vote for $ expires", "&'s vote for $ expires" },
-    [STORY_STUCK] = { "no quorum", NULL },
-    [STORY_ALL_DOWN] = { "no node is running", NULL },
-    [STORY_ADJUST] = { "no quorum yet", "no quorum until the members change" },
-    [STORY_PRE_VOTE] = { "pre-vote by @", "@ {starts a pre-vote|have begun pre-votes}" },
-    [STORY_CANDIDATE] = { "@ {is a candidate|are candidates}", NULL },
-    [STORY_NO_CANDIDATE] = { "no candidate", "no node leads or is a candidate" },
-    [STORY_OWN_ROLE] = { "@: %", "@ {reports|report} the role %" },
-    [STORY_DENY] = { "@ {refuses|refuse} $", "@ {refuses|refuse} to vote for $" },
-    [STORY_DENY_PRE_VOTE] = { "@ {refuses|refuse} $", "@ {refuses|refuse} $'s pre-vote" },
-    [STORY_GIVE_UP] = { "$ gets no majority", "$ gives up: no majority in time" },
-    [STORY_LEAD] = { "$ leads*", NULL },
-    [STORY_STILL_LEAD] = { "$ still leads", NULL },
-    [STORY_PRIMARIES] = { "{primary|primaries}: @", "@ {is the only primary|are primaries}" },
-    [STORY_APART] = { "primaries apart", "the primaries are not all connected" },
-    [STORY_FOLLOW] = { "@ {follows|follow} $", NULL },
-    [STORY_STEP_DOWN] = { "$ steps down", NULL },
-    [STORY_SILENT] = { "$ stops answering", NULL },
-    [STORY_TWO_LEADERS] = { "@ claim to lead", NULL },
-    [STORY_SPLIT_BRAIN] = { "split brain", "split brain: @ lead" },
-    [STORY_REFUSED] = { "resource refuses $", "the resource refuses $'s old term" },
+} patterns[INCIDENT_CUSTOM] = {
+    [INCIDENT_START] = { "@ {starts|start}", NULL },
+    [INCIDENT_KILL] = { "@ {is|are} killed", NULL },
+    [INCIDENT_CRASH] = { "@ {crashes|crash}", NULL },
+    [INCIDENT_SHUTDOWN] = { "shutdown of @", "@ {is|are} asked to shut down" },
+    [INCIDENT_SHUT_DOWN] = { "@ {has|have} shut down", NULL },
+    [INCIDENT_EXITED] = { "@ {has|have} ended", "@ ended by {itself|themselves}" },
+    [INCIDENT_ERROR] = { "@ {makes a mistake|make mistakes}", "@ {breaks|break} the protocol" },
+    [INCIDENT_REVIVE] = { "@ {is|are} back", NULL },
+    [INCIDENT_RESTART] = { "@ {starts|start} again", NULL },
+    [INCIDENT_RETURNED] = { "@ {is|are} back", NULL },
+    [INCIDENT_WIPED] = { "@ {starts|start} empty",
+                         "@ {starts with an empty disk|start with empty disks}" },
+    [INCIDENT_PAUSE] = { "@ {is|are} paused", NULL },
+    [INCIDENT_HANG] = { "@ {waits|wait} for disk", "@ {waits for its disk|wait for their disks}" },
+    [INCIDENT_RESUME] = { "@ {resumes|resume}", NULL },
+    [INCIDENT_RESIGN] = { "@ {resigns|resign}", NULL },
+    [INCIDENT_ASKED_TO_RESIGN] = { "@ asked to resign", "@ {is|are} asked to resign" },
+    [INCIDENT_UNPLUG] = { "@ {is|are} unplugged", NULL },
+    [INCIDENT_PLUG] = { "@ {is|are} plugged in", NULL },
+    [INCIDENT_HEAL] = { "links are healed", "all links are healed" },
+    [INCIDENT_JOIN] = { "$ joins", "$ joins, so the quorum is larger" },
+    [INCIDENT_VOTERS] = { "voters: #", "the voters: #" },
+    [INCIDENT_LOCAL_VOTERS] = { "@: new voters", "@ {takes|take} # for the voters" },
+    [INCIDENT_HEARTBEAT] = { "heartbeat lost", "$'s heartbeat is lost" },
+    [INCIDENT_NO_MAJORITY] = { "heartbeat fails", "$'s heartbeat finds no majority" },
+    [INCIDENT_LEASE_EXPIRED] = { "$'s lease expires", NULL },
+    [INCIDENT_NO_LEASE] = { "$ has no lease", "$ is the leader without a lease" },
+    [INCIDENT_NEW_LEASE] = { "$ has a new lease", NULL },
+    [INCIDENT_VOTE_EXPIRED] = { "vote for $ expires", "&'s vote for $ expires" },
+    [INCIDENT_NO_QUORUM] = { "no quorum", NULL },
+    [INCIDENT_ALL_DOWN] = { "no node is running", NULL },
+    [INCIDENT_QUORUM_PENDING] = { "no quorum yet", "no quorum until the members change" },
+    [INCIDENT_PRE_VOTE] = { "pre-vote by @", "@ {starts a pre-vote|have begun pre-votes}" },
+    [INCIDENT_CANDIDATE] = { "@ {is a candidate|are candidates}", NULL },
+    [INCIDENT_NO_CANDIDATE] = { "no candidate", "no node leads or is a candidate" },
+    [INCIDENT_CUSTOM_ROLE] = { "@: %", "@ {reports|report} the role %" },
+    [INCIDENT_DENY] = { "@ {refuses|refuse} $", "@ {refuses|refuse} to vote for $" },
+    [INCIDENT_DENY_PRE_VOTE] = { "@ {refuses|refuse} $", "@ {refuses|refuse} $'s pre-vote" },
+    [INCIDENT_GIVE_UP] = { "$ gets no majority", "$ gives up: no majority in time" },
+    [INCIDENT_LEAD] = { "$ leads*", NULL },
+    [INCIDENT_STILL_LEAD] = { "$ still leads", NULL },
+    [INCIDENT_PRIMARIES] = { "{primary|primaries}: @", "@ {is the only primary|are primaries}" },
+    [INCIDENT_PRIMARIES_SPLIT] = { "primaries apart", "the primaries are not all connected" },
+    [INCIDENT_FOLLOW] = { "@ {follows|follow} $", NULL },
+    [INCIDENT_STEP_DOWN] = { "$ steps down", NULL },
+    [INCIDENT_NO_RESPONSE] = { "$ stops answering", NULL },
+    [INCIDENT_TWO_LEADERS] = { "@ claim to lead", NULL },
+    [INCIDENT_SPLIT_BRAIN] = { "split brain", "split brain: @ lead" },
+    [INCIDENT_WRITE_REFUSED] = { "resource refuses $", "the resource refuses $'s old term" },
 };
 
 /* ---- names and quotations ---- */
 
 static void add_nodes(const struct sentence *self, struct node_set nodes) {
     const uint8_t count = set_count(nodes);
-    if (count == 1 || self->wording.naming == BY_NAME) {
+    if (count == 1 || self->style.node_format == BY_NAME) {
         text_add(self->out, short_names(nodes).data);
-    } else if (self->wording.naming == BY_LETTER) {
+    } else if (self->style.node_format == BY_LETTER) {
         for (struct node_set left = nodes; !set_is_empty(left);
              left = set_without(left, set_first(left)))
             text_addf(self->out, "%s%s", set_equal(left, nodes) ? "" : ",",
                       node_name(set_first(left)));
     } else {
-        text_addf(self->out, self->wording.naming == BY_COUNT ? "%u nodes" : "%u", count);
+        text_addf(self->out, self->style.node_format == BY_COUNT ? "%u nodes" : "%u", count);
     }
 }
 
 static void add_quotation(const struct sentence *self) {
-    text_addf(self->out, "%s%s", self->step->text, self->step->text_is_cut ? "…" : "");
+    text_addf(self->out, "%s%s", self->step->text, self->step->is_text_truncated ? "…" : "");
 }
 
 void sentence_expand(const struct sentence *self, const char *pattern) {
-    const struct story_step *step = self->step;
-    const uint8_t count = set_count(step->who);
+    const struct incident_step *step = self->step;
+    const uint8_t count = set_count(step->nodes);
 
     for (const char *at = pattern; *at != '\0'; at++) {
-        if (*at == '@' && count == step->nodes && step->kind != STORY_SPLIT_BRAIN)
+        if (*at == '@' && count == step->node_count && step->kind != INCIDENT_SPLIT_BRAIN)
             text_add(self->out, "all");
         else if (*at == '@' || *at == '#')
-            add_nodes(self, *at == '@' ? step->who : step->list);
+            add_nodes(self, *at == '@' ? step->nodes : step->voter_set);
         else if (*at == '$' || *at == '&')
             text_add(self->out, node_name(*at == '$' ? step->node : step->other));
         else if (*at == '*')
@@ -127,7 +127,7 @@ static void add_partition(const struct sentence *self) {
     while (count < NODES_MAX && !set_is_empty(side[count]))
         count++;
 
-    if (self->wording.naming >= BY_COUNT) {
+    if (self->style.node_format >= BY_COUNT) {
         text_addf(self->out, count == 2 ? "partition in two" : "%d-way partition", count);
         return;
     }
@@ -149,10 +149,10 @@ struct links {
     } link[NODES_MAX * (NODES_MAX - 1) / 2];
 };
 
-static struct links links_of(const struct story_step *step) {
+static struct links links_of(const struct incident_step *step) {
     struct links links = { 0 };
-    for (uint8_t from = 0; from < step->nodes; from++) {
-        for (uint8_t to = 0; to < step->nodes; to++) {
+    for (uint8_t from = 0; from < step->node_count; from++) {
+        for (uint8_t to = 0; to < step->node_count; to++) {
             const bool is_one_way = !set_has(step->link[to], from);
             if (!set_has(step->link[from], to) || to == from || (!is_one_way && to < from))
                 continue;
@@ -167,14 +167,14 @@ static struct links links_of(const struct story_step *step) {
 
 /* Writes "A-B, A>C and B>C", where the arrow is the direction that is meant, or "3 links". */
 static void add_links(const struct sentence *self, const struct links *links) {
-    if (self->wording.naming >= BY_COUNT) {
+    if (self->style.node_format >= BY_COUNT) {
         text_addf(self->out, "%d link%s", links->count, plural((uint64_t)links->count));
         return;
     }
 
     for (int i = 0; i < links->count; i++) {
         const struct link *link = &links->link[i];
-        if (self->wording.naming == BY_NAME)
+        if (self->style.node_format == BY_NAME)
             text_add_separator(self->out, i, links->count, " and ");
         else
             text_add(self->out, i > 0 ? "," : "");
@@ -191,8 +191,8 @@ void sentence_add_links(const struct sentence *self) {
 /* Writes "link A-B is cut", "links A-B and A-C are healed" or "one-way cut: A>B". */
 static void add_cuts(const struct sentence *self) {
     const struct links links = links_of(self->step);
-    const bool is_cut = self->step->kind == STORY_CUT;
-    const bool is_counted = self->wording.naming >= BY_COUNT;
+    const bool is_cut = self->step->kind == INCIDENT_CUT;
+    const bool is_counted = self->style.node_format >= BY_COUNT;
 
     if (is_cut && links.one_way == links.count && is_counted) {
         text_addf(self->out, "%d one-way cut%s", links.count, plural((uint64_t)links.count));
@@ -203,20 +203,20 @@ static void add_cuts(const struct sentence *self) {
         if (!is_counted)
             text_addf(self->out, "link%s ", plural((uint64_t)links.count));
         add_links(self, &links);
-        if (self->wording.naming != BY_NUMBER)
+        if (self->style.node_format != BY_NUMBER)
             text_add(self->out, links.count == 1 ? " is" : " are");
         text_add(self->out, is_cut ? " cut" : " healed");
     }
 }
 
 /* Does the step name just the links from this node, those to it, or both? */
-static bool has_just_links_of(const struct story_step *step, uint8_t node, bool outbound,
+static bool has_just_links_of(const struct incident_step *step, uint8_t node, bool outbound,
                               bool inbound) {
-    for (uint8_t from = 0; from < step->nodes; from++) {
-        struct node_set wanted = inbound ? set_of(node) : SET_EMPTY;
+    for (uint8_t from = 0; from < step->node_count; from++) {
+        struct node_set expected = inbound ? set_of(node) : SET_EMPTY;
         if (from == node)
-            wanted = outbound ? set_without(set_all(step->nodes), node) : SET_EMPTY;
-        if (!set_equal(step->link[from], wanted))
+            expected = outbound ? set_without(set_all(step->node_count), node) : SET_EMPTY;
+        if (!set_equal(step->link[from], expected))
             return false;
     }
 
@@ -225,14 +225,14 @@ static bool has_just_links_of(const struct story_step *step, uint8_t node, bool 
 
 /* Writes "to and from C", "from C" or "to C".  Returns false if the step has other links. */
 static bool add_links_of_node(const struct sentence *self, struct text *out) {
-    for (uint8_t node = 0; node < self->step->nodes; node++) {
+    for (uint8_t node = 0; node < self->step->node_count; node++) {
         const char *both = sentence_is_brief(self) ? "to/from" : "to and from";
-        const char *way = has_just_links_of(self->step, node, true, true)    ? both
-                          : has_just_links_of(self->step, node, true, false) ? "from"
-                          : has_just_links_of(self->step, node, false, true) ? "to"
-                                                                             : NULL;
-        if (way != NULL) {
-            text_addf(out, "%s %s", way, node_name(node));
+        const char *direction = has_just_links_of(self->step, node, true, true)    ? both
+                                : has_just_links_of(self->step, node, true, false) ? "from"
+                                : has_just_links_of(self->step, node, false, true) ? "to"
+                                                                                   : NULL;
+        if (direction != NULL) {
+            text_addf(out, "%s %s", direction, node_name(node));
             return true;
         }
     }
@@ -242,25 +242,25 @@ static bool add_links_of_node(const struct sentence *self, struct text *out) {
 
 /* Writes "from B and D to A", "between A and B" or "between C and each of A and B".  Returns false
  * if no such words name just the links of the step. */
-static bool add_ends(const struct story_step *step, struct text *out) {
+static bool add_ends(const struct incident_step *step, struct text *out) {
     struct node_set senders = SET_EMPTY, receivers = SET_EMPTY;
-    for (uint8_t from = 0; from < step->nodes; from++) {
+    for (uint8_t from = 0; from < step->node_count; from++) {
         senders = set_is_empty(step->link[from]) ? senders : set_with(senders, from);
-        receivers = set_or(receivers, step->link[from]);
+        receivers = set_union(receivers, step->link[from]);
     }
 
     bool is_one_way = true;
-    for (uint8_t from = 0; from < step->nodes; from++)
+    for (uint8_t from = 0; from < step->node_count; from++)
         is_one_way &= !set_has(senders, from) || set_equal(step->link[from], receivers);
     if (is_one_way) {
         text_addf(out, "from %s to %s", short_names(senders).data, short_names(receivers).data);
         return true;
     }
 
-    for (uint8_t hub = 0; hub < step->nodes; hub++) {
+    for (uint8_t hub = 0; hub < step->node_count; hub++) {
         const struct node_set others = set_without(senders, hub);
         bool is_star = set_equal(step->link[hub], others);
-        for (uint8_t from = 0; from < step->nodes; from++)
+        for (uint8_t from = 0; from < step->node_count; from++)
             is_star &= !set_has(others, from) || set_equal(step->link[from], set_of(hub));
         if (!is_star)
             continue;
@@ -277,35 +277,35 @@ static bool add_ends(const struct story_step *step, struct text *out) {
  * A-B and C>D".  Returns whether these are all that a node sends, or all that it gets. */
 static bool add_route(const struct sentence *self, struct text *out) {
     const struct links links = links_of(self->step);
-    const bool is_counted = self->wording.naming >= BY_COUNT;
+    const bool is_counted = self->style.node_format >= BY_COUNT;
 
     if (links.count > 1 && !is_counted && add_links_of_node(self, out))
         return true;
 
-    if (self->wording.naming != BY_NAME || !add_ends(self->step, out)) {
+    if (self->style.node_format != BY_NAME || !add_ends(self->step, out)) {
         text_add(out, sentence_is_brief(self) ? "" : "on ");
-        add_links(&(struct sentence){ self->step, self->wording, out }, &links);
+        add_links(&(struct sentence){ self->step, self->style, out }, &links);
     }
 
     return false;
 }
 
 /* Writes that messages are held back, or what becomes of those that were. */
-static void add_holding(const struct sentence *self) {
-    const enum story_kind kind = self->step->kind;
-    const bool is_full = self->wording.extent >= EXTENT_DETAIL;
-    struct text route = text_local(STORY_SENTENCE_BYTES);
+static void add_hold(const struct sentence *self) {
+    const enum incident_step_kind kind = self->step->kind;
+    const bool is_full = self->style.detail_level >= DETAIL_EXTENDED;
+    struct text route = text_local(INCIDENT_SENTENCE_BYTES);
     const bool is_all = add_route(self, &route);
 
     if (sentence_is_brief(self)) {
-        const char *word = kind == STORY_HOLD      ? "held"
-                           : kind == STORY_RELEASE ? "released"
-                                                   : "lost";
-        text_addf(self->out, "%s: %s", word, route.data);
-    } else if (kind == STORY_HOLD) {
+        const char *verb = kind == INCIDENT_HOLD      ? "held"
+                           : kind == INCIDENT_RELEASE ? "released"
+                                                      : "lost";
+        text_addf(self->out, "%s: %s", verb, route.data);
+    } else if (kind == INCIDENT_HOLD) {
         text_addf(self->out, "%smessages %s are held%s", is_full && is_all ? "all " : "",
                   route.data, is_full ? " back" : "");
-    } else if (kind == STORY_RELEASE) {
+    } else if (kind == INCIDENT_RELEASE) {
         text_addf(self->out,
                   is_full ? "the held messages %s can arrive now" : "messages %s are released",
                   route.data);
@@ -318,13 +318,13 @@ static void add_holding(const struct sentence *self) {
 
 /* Writes "delay 20 ms", "loss 5% on A>B" or "no more loss". */
 static void add_link_fault(const struct sentence *self) {
-    const struct story_step *step = self->step;
+    const struct incident_step *step = self->step;
     const struct command_info *command = &command_info[step->command];
     const struct links links = links_of(step);
     const bool is_everywhere =
-        links.one_way == 0 && 2 * links.count == step->nodes * (step->nodes - 1);
+        links.one_way == 0 && 2 * links.count == step->node_count * (step->node_count - 1);
 
-    if (!is_everywhere && self->wording.naming == BY_NUMBER) {
+    if (!is_everywhere && self->style.node_format == BY_NUMBER) {
         text_addf(self->out, step->amount == 0 ? "less %s" : "some %s", command->word);
         return;
     }
@@ -383,11 +383,11 @@ static void add_disk(const struct sentence *self) {
     const int64_t disk_us = self->step->disk_us;
     sentence_expand(self,
                     sentence_is_brief(self) ? "{@'s disk|disks @} " : "{@'s disk|the disks of @} ");
-    if (disk_us == STORY_DISK_HANGS)
+    if (disk_us == INCIDENT_DISK_HANGS)
         sentence_expand(self, "{hangs|hang}");
-    else if (disk_us == STORY_DISK_FAILS)
+    else if (disk_us == INCIDENT_DISK_FAILS)
         sentence_expand(self, "{fails|fail}");
-    else if (disk_us == STORY_DISK_FULL)
+    else if (disk_us == INCIDENT_DISK_FULL)
         sentence_expand(self, "{is|are} full");
     else
         sentence_expand(self, disk_us == 0 ? "{works|work}" : "{is|are} slow");
@@ -395,14 +395,14 @@ static void add_disk(const struct sentence *self) {
 
 /* Writes what nodes are told: the whole message, or its type. */
 static void add_tell(const struct sentence *self) {
-    const struct story_step *step = self->step;
-    struct text type = text_local(STORY_TEXT_BYTES);
+    const struct incident_step *step = self->step;
+    struct text type = text_local(INCIDENT_TEXT_BYTES);
     const char *value = json_is_object(step->text) ? json_find(step->text, "type") : NULL;
     if (value != NULL && json_type_of(value) == JSON_STRING)
-        json_string(value, &type);
+        json_decode_string(value, &type);
 
     sentence_expand(self, sentence_is_brief(self) ? "tell @ " : "@ {is|are} told ");
-    if (sentence_is_whole(self) && !step->text_is_cut)
+    if (sentence_is_full(self) && !step->is_text_truncated)
         add_quotation(self);
     else
         text_addf(self->out, "%s", type.length > 0 ? type.data : "something");
@@ -414,63 +414,63 @@ static const char *ordinal_ending(uint32_t number) {
     return endings[is_teen || number % 10 > 3 ? 0 : number % 10];
 }
 
-static void add_claim(const struct sentence *self) {
-    const struct story_step *step = self->step;
-    const char *brief = claims[step->kind].brief, *full = claims[step->kind].full;
+static void add_main_clause(const struct sentence *self) {
+    const struct incident_step *step = self->step;
+    const char *brief = patterns[step->kind].brief, *full = patterns[step->kind].full;
 
     /* "pre-vote by 8" would read like the name of a node. */
-    if (self->wording.naming == BY_NUMBER && step->kind == STORY_PRE_VOTE) {
-        text_addf(self->out, "%u pre-votes", set_count(step->who));
+    if (self->style.node_format == BY_NUMBER && step->kind == INCIDENT_PRE_VOTE) {
+        text_addf(self->out, "%u pre-votes", set_count(step->nodes));
         return;
     }
 
     switch (step->kind) {
-    case STORY_PARTITION:
+    case INCIDENT_PARTITION:
         add_partition(self);
         break;
-    case STORY_CUT:
-    case STORY_HEAL_SOME:
+    case INCIDENT_CUT:
+    case INCIDENT_HEAL_SOME:
         add_cuts(self);
         break;
-    case STORY_HOLD:
-    case STORY_RELEASE:
-    case STORY_DISCARD:
-        add_holding(self);
+    case INCIDENT_HOLD:
+    case INCIDENT_RELEASE:
+    case INCIDENT_DISCARD:
+        add_hold(self);
         break;
-    case STORY_LINK_FAULT:
+    case INCIDENT_LINK_FAULT:
         add_link_fault(self);
         break;
-    case STORY_DRIFT:
+    case INCIDENT_DRIFT:
         add_drift(self);
         break;
-    case STORY_CLOCK:
+    case INCIDENT_CLOCK:
         add_clock(self);
         break;
-    case STORY_DISK:
+    case INCIDENT_DISK:
         add_disk(self);
         break;
-    case STORY_TELL:
+    case INCIDENT_TELL:
         add_tell(self);
         break;
-    case STORY_ASK:
+    case INCIDENT_REQUEST_VOTES:
         sentence_expand(self, step->needs_others ? "$ requests votes" : "$ announces itself");
         break;
-    case STORY_AGAIN:
+    case INCIDENT_CANDIDATE_AGAIN:
         text_addf(self->out,
                   sentence_is_brief(self) ? "%s's %u%s try" : "%s is a candidate for the %u%s time",
-                  node_name(step->node), step->times, ordinal_ending(step->times));
+                  node_name(step->node), step->repeat_count, ordinal_ending(step->repeat_count));
         break;
-    case STORY_RIVAL:
+    case INCIDENT_SECOND_LEADER:
         sentence_expand(self, step->reason == BECAUSE_BOTH_COMMIT ? "$ leads: split brain"
                                                                   : "$ leads, as does &");
         break;
-    case STORY_VIOLATION:
-        if (step->reason == BECAUSE_LASTS_TOO_LONG)
+    case INCIDENT_VIOLATION:
+        if (step->reason == BECAUSE_OVERLAP_EXCEEDED)
             text_add(self->out, "overlap too long");
-        else if (step->property == PROPERTY_S1 && !sentence_is_brief(self))
+        else if (step->property == PROPERTY_ELECTION_SAFETY && !sentence_is_brief(self))
             text_add(self->out, "two nodes have led in one term");
         else
-            text_add(self->out, property_info(step->property)->breach);
+            text_add(self->out, property_info(step->property)->violation_label);
         break;
     default:
         sentence_expand(self, sentence_is_brief(self) || full == NULL ? brief : full);
@@ -481,45 +481,45 @@ static void add_claim(const struct sentence *self) {
 
 /* step->need is the size of a quorum, and 0 for programs. */
 static void add_detail(const struct sentence *self) {
-    const struct story_step *step = self->step;
+    const struct incident_step *step = self->step;
     struct text *out = self->out;
 
     switch (step->kind) {
-    case STORY_KILL:
-    case STORY_CRASH:
-    case STORY_SHUTDOWN:
-    case STORY_UNPLUG:
-    case STORY_PAUSE:
+    case INCIDENT_KILL:
+    case INCIDENT_CRASH:
+    case INCIDENT_SHUTDOWN:
+    case INCIDENT_UNPLUG:
+    case INCIDENT_PAUSE:
         /* The step has a term only if the node led.  With several nodes, "it" would be unclear. */
-        if (step->term != 0 && set_count(step->who) == 1)
+        if (step->term != 0 && set_count(step->nodes) == 1)
             sentence_expand(self, step->term == TERM_NONE ? ": it was the leader" : ": it led*");
         break;
-    case STORY_TELL:
-        if (step->times > 1)
-            text_addf(out, " %" PRIu32 " times", step->times);
+    case INCIDENT_TELL:
+        if (step->repeat_count > 1)
+            text_addf(out, " %" PRIu32 " times", step->repeat_count);
         break;
-    case STORY_DISK:
-        if (step->disk_us > 0 && step->disk_us != STORY_DISK_HANGS)
+    case INCIDENT_DISK:
+        if (step->disk_us > 0 && step->disk_us != INCIDENT_DISK_HANGS)
             text_addf(out, ": %s", short_time(step->disk_us).data);
         break;
-    case STORY_STUCK:
-        text_addf(out, ": it takes %u of %u votes", step->need, step->voters);
+    case INCIDENT_NO_QUORUM:
+        text_addf(out, ": it takes %u of %u votes", step->quorum_size, step->voter_count);
         break;
-    case STORY_ASK:
+    case INCIDENT_REQUEST_VOTES:
         if (step->needs_others)
-            text_addf(out, ": it needs %u of %u", step->need, step->voters);
+            text_addf(out, ": it needs %u of %u", step->quorum_size, step->voter_count);
         else
             text_add(out, " as the leader");
         break;
-    case STORY_CANDIDATE:
+    case INCIDENT_CANDIDATE:
         if (step->term != TERM_NONE)
             sentence_expand(self, " in*");
         break;
-    case STORY_LEAD:
-    case STORY_STILL_LEAD:
+    case INCIDENT_LEAD:
+    case INCIDENT_STILL_LEAD:
         if (step->needs_others)
-            text_addf(out, " with %u of %u votes", step->votes, step->voters);
-        else if (step->voters == 1)
+            text_addf(out, " with %u of %u votes", step->votes, step->voter_count);
+        else if (step->voter_count == 1)
             text_add(out, " as the only voter");
         break;
     default:
@@ -528,15 +528,15 @@ static void add_detail(const struct sentence *self) {
 }
 
 /* Writes since when a node has tried, and who has not answered it. */
-static void add_candidacies(const struct sentence *self) {
-    const struct story_step *step = self->step;
+static void add_election_attempts(const struct sentence *self) {
+    const struct incident_step *step = self->step;
     struct text *out = self->out;
-    text_addf(out, " since %s", words_moment(step->first_us).data);
+    text_addf(out, " since %s", compact_timestamp(step->first_us).data);
     if (step->term != TERM_NONE)
         sentence_expand(self, ", now in*");
 
-    if (!set_is_empty(step->mute)) {
-        text_addf(out, "; %s got ", short_names(step->mute).data);
+    if (!set_is_empty(step->unresponsive)) {
+        text_addf(out, "; %s got ", short_names(step->unresponsive).data);
         sentence_expand(self, "its \"%\" and sent no vote or other answer");
     }
 
@@ -560,34 +560,34 @@ static void explain_arrow(const struct sentence *self) {
 }
 
 static void add_reason(const struct sentence *self) {
-    const struct story_step *step = self->step;
+    const struct incident_step *step = self->step;
 
-    if (step->kind == STORY_AGAIN)
-        add_candidacies(self);
-    if (step->kind == STORY_TWO_LEADERS || step->kind == STORY_SPLIT_BRAIN)
+    if (step->kind == INCIDENT_CANDIDATE_AGAIN)
+        add_election_attempts(self);
+    if (step->kind == INCIDENT_TWO_LEADERS || step->kind == INCIDENT_SPLIT_BRAIN)
         text_add(self->out, " at the same time");
-    if (step->kind == STORY_CUT)
+    if (step->kind == INCIDENT_CUT)
         explain_arrow(self);
 
-    switch ((enum story_reason)step->reason) {
+    switch ((enum incident_reason)step->reason) {
     case BECAUSE_OF_MESSAGE:
         sentence_expand(self, " after \"%\" from &");
         break;
     case BECAUSE_OF_TIMER:
         text_add(self->out, " when its timer fires");
         break;
-    case BECAUSE_IT_SAYS:
+    case BECAUSE_REPORTED:
         sentence_expand(self, "; it says \"%\"");
         break;
     case BECAUSE_OF_VOTE:
-        sentence_expand(self, set_equal(step->who, set_of(step->other))
+        sentence_expand(self, set_equal(step->nodes, set_of(step->other))
                                   ? ": its vote for itself is still valid"
                                   : ": {its vote|their votes} for & {is|are} still valid");
         break;
     case BECAUSE_OF_TERM:
         sentence_expand(self, ": $'s term is not high enough");
         break;
-    case BECAUSE_LASTS_TOO_LONG:
+    case BECAUSE_OVERLAP_EXCEEDED:
         text_add(self->out, ": several nodes have led at once for longer than is allowed");
         break;
     case BECAUSE_BOTH_COMMIT:
@@ -598,7 +598,7 @@ static void add_reason(const struct sentence *self) {
 
 /* ---- a sentence ---- */
 
-static void add_own(const struct sentence *self, const struct story_info *row) {
+static void add_custom(const struct sentence *self, const struct incident_step_info *row) {
     if (row->describe != NULL)
         row->describe(self);
     else
@@ -606,51 +606,52 @@ static void add_own(const struct sentence *self, const struct story_info *row) {
                         sentence_is_brief(self) || row->full == NULL ? row->brief : row->full);
 }
 
-static void add_sentence(const struct story_step *step, struct story_wording wording,
+static void add_sentence(const struct incident_step *step, struct sentence_style style,
                          struct text *out) {
-    const struct sentence self = { step, wording, out };
-    if (step->own_info != NULL) {
-        add_own(&self, step->own_info);
+    const struct sentence self = { step, style, out };
+    if (step->custom_info != NULL) {
+        add_custom(&self, step->custom_info);
         return;
     }
 
-    add_claim(&self);
-    if (wording.extent >= EXTENT_DETAIL)
+    add_main_clause(&self);
+    if (style.detail_level >= DETAIL_EXTENDED)
         add_detail(&self);
-    if (wording.extent >= EXTENT_REASON)
+    if (style.detail_level >= DETAIL_FULL)
         add_reason(&self);
 }
 
-void story_step_describe(const struct story_step *step, enum story_form form, struct text *out) {
-    enum { BRIEF_COLS = 18, RIVAL_COLS = 20, SHORT_COLS = 35 };
+void incident_step_describe(const struct incident_step *step, enum incident_text_length length,
+                            struct text *out) {
+    enum { BRIEF_COLS = 18, SECOND_LEADER_COLS = 20, SHORT_COLS = 35 };
     /* The first of these that fits is taken. */
-    static const struct story_wording wordings[] = {
-        { EXTENT_DETAIL, BY_NAME },  { EXTENT_CLAIM, BY_NAME },   { EXTENT_CLAIM, BY_LETTER },
-        { EXTENT_CLAIM, BY_COUNT },  { EXTENT_BRIEF, BY_LETTER }, { EXTENT_BRIEF, BY_COUNT },
-        { EXTENT_BRIEF, BY_NUMBER },
+    static const struct sentence_style styles[] = {
+        { DETAIL_EXTENDED, BY_NAME }, { DETAIL_BASIC, BY_NAME },   { DETAIL_BASIC, BY_LETTER },
+        { DETAIL_BASIC, BY_COUNT },   { DETAIL_BRIEF, BY_LETTER }, { DETAIL_BRIEF, BY_COUNT },
+        { DETAIL_BRIEF, BY_NUMBER },
     };
-    if (form == STORY_WHOLE) {
-        add_sentence(step, (struct story_wording){ EXTENT_REASON, BY_NAME }, out);
+    if (length == INCIDENT_FULL) {
+        add_sentence(step, (struct sentence_style){ DETAIL_FULL, BY_NAME }, out);
         return;
     }
 
-    const int brief_cols = step->kind == STORY_RIVAL ? RIVAL_COLS : BRIEF_COLS;
-    const int cols = form == STORY_BRIEF ? brief_cols : SHORT_COLS;
-    const bool quotes = story_step_has(step, IS_QUOTATION) && form == STORY_SHORT;
-    struct text tried = text_local(STORY_SENTENCE_BYTES);
+    const int brief_cols = step->kind == INCIDENT_SECOND_LEADER ? SECOND_LEADER_COLS : BRIEF_COLS;
+    const int cols = length == INCIDENT_BRIEF ? brief_cols : SHORT_COLS;
+    const bool is_quotation = incident_step_has(step, IS_QUOTATION) && length == INCIDENT_SHORT;
+    struct text attempt = text_local(INCIDENT_SENTENCE_BYTES);
 
-    for (size_t i = 0; i < COUNT_OF(wordings); i++) {
-        if (wordings[i].extent != EXTENT_BRIEF ? form == STORY_BRIEF : quotes)
+    for (size_t i = 0; i < COUNT_OF(styles); i++) {
+        if (styles[i].detail_level != DETAIL_BRIEF ? length == INCIDENT_BRIEF : is_quotation)
             continue;
 
-        tried = text_in(tried.data, tried.bytes);
-        add_sentence(step, wordings[i], &tried);
-        if (text_columns(tried.data) <= cols) {
-            text_add(out, tried.data);
+        attempt = text_init(attempt.data, attempt.capacity);
+        add_sentence(step, styles[i], &attempt);
+        if (text_columns(attempt.data) <= cols) {
+            text_add(out, attempt.data);
             return;
         }
     }
 
-    text_add_n(out, tried.data, text_fit(tried.data, cols - 1));
+    text_add_n(out, attempt.data, text_fit(attempt.data, cols - 1));
     text_add(out, "…");
 }

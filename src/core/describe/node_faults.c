@@ -14,11 +14,11 @@ void node_faults_add(struct text *out, const char *fault) {
 }
 
 static void add_all(const struct state *state, uint8_t node, bool is_brief, struct text *out) {
-    const struct subject_tell *tell = subject_tell_of(state->subject);
+    const struct subject_describe *hooks = subject_describe_of(state->subject);
     if (set_has(state->cuts.unplugged, node))
         node_faults_add(out, "unplugged");
-    if (tell->node_faults != NULL)
-        tell->node_faults(state, node, is_brief, out);
+    if (hooks->node_faults != NULL)
+        hooks->node_faults(state, node, is_brief, out);
     if (set_has(state->hung_disks, node))
         node_faults_add(out, is_brief ? "disk hangs" : "its disk hangs");
     if (set_has(state->full_disks, node))
@@ -26,13 +26,13 @@ static void add_all(const struct state *state, uint8_t node, bool is_brief, stru
 }
 
 struct phrase node_faults_describe(const struct state *state, uint8_t node, int cols) {
-    struct phrase words;
-    struct text text = text_in(words.data, sizeof words.data);
+    struct phrase result;
+    struct text text = text_init(result.data, sizeof result.data);
     add_all(state, node, false, &text);
-    if (text_columns(words.data) > cols) {
-        text = text_in(words.data, sizeof words.data);
+    if (text_columns(result.data) > cols) {
+        text = text_init(result.data, sizeof result.data);
         add_all(state, node, true, &text);
     }
 
-    return words;
+    return result;
 }

@@ -36,35 +36,35 @@ void view_init(struct view *self, const struct trace_header *header, const struc
     self->nodes = header->elect.nodes;
     self->state = state;
     self->error_us = TIME_PAST;
-    story_init(&self->story);
+    incident_init(&self->incident);
     for (int i = 0; i < PROPERTY_COUNT; i++)
         self->property[i].first_us = TIME_PAST;
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
         struct view_report *report = &self->reported[i];
         report->follows_us = TIME_PAST;
-        report->woken_us = TIME_PAST;
+        report->last_alarm_us = TIME_PAST;
         report->stored_us = TIME_PAST;
         report->error_us = TIME_PAST;
-        self->place[i] = i;
+        self->ring_position[i] = i;
     }
 
     /* A foreign trace may name nodes that do not exist. */
     for (uint8_t i = 0; i < self->nodes; i++) {
         if (header->ring[i] < self->nodes)
-            self->place[header->ring[i]] = i;
+            self->ring_position[header->ring[i]] = i;
     }
 }
 
 /* ---- the log ---- */
 
 int view_log_count(const struct view *self) {
-    return (int)(self->notable_count < VIEW_NOTABLE_MAX ? self->notable_count : VIEW_NOTABLE_MAX);
+    return (int)(self->log_total < VIEW_LOG_MAX ? self->log_total : VIEW_LOG_MAX);
 }
 
-const struct view_line *view_log_at(const struct view *self, int back) {
-    REQUIRE(back >= 0 && back < view_log_count(self));
-    return &self->notable[(self->notable_count - 1 - (uint64_t)back) % VIEW_NOTABLE_MAX];
+const struct view_line *view_log_at(const struct view *self, int age) {
+    REQUIRE(age >= 0 && age < view_log_count(self));
+    return &self->log[(self->log_total - 1 - (uint64_t)age) % VIEW_LOG_MAX];
 }
 
 /* Does this event of the built-in election deserve a line in the log?  Renewals of a vote or
@@ -73,15 +73,15 @@ const struct view_line *view_log_at(const struct view *self, int back) {
 static bool is_notable(const struct view *self, const struct event *event) {
     const struct state_node *node =
         event->node < self->nodes ? &self->state->node[event->node] : NULL;
-    const struct event *last = self->notable_count > 0 ? &view_log_at(self, 0)->event : event;
+    const struct event *last = self->log_total > 0 ? &view_log_at(self, 0)->event : event;
 
     switch (event->kind) {
     case EVENT_VOTE:
         /* A renewal is a vote for the same node, in the same term, while the vote still runs. */
-        return node == NULL || node->voted != event->leader || node->term != event->term ||
+        return node == NULL || node->voted_for != event->leader || node->term != event->term ||
                node->vote_until_us < event->t_us;
     case EVENT_LEASE:
-        return node == NULL || !node->led;
+        return node == NULL || !node->has_led;
     case EVENT_FOLLOW: /* "B votes for A" already says that B follows A */
         if (last->kind == EVENT_VOTE && last->node == event->node &&
             last->leader == event->leader && last->term == event->term)
@@ -97,15 +97,15 @@ static bool is_notable(const struct view *self, const struct event *event) {
         /* The list of members matters only where the quorum is counted by it. */
         return self->header.elect.policy == QUORUM_ACTIVE;
     case EVENT_DROP:
-        return event->message != MESSAGE_ACKNOWLEDGEMENT && drop_table[event->reason].arrived;
+        return event->message != MESSAGE_ACKNOWLEDGEMENT && drop_table[event->drop_reason].arrived;
     case EVENT_SEND:
         /* Only where a node turns to the others directly, because the ring has failed it. */
         return event->direct && event->from == event->origin && event->copy_of == 0;
     case EVENT_DELIVER:
     case EVENT_BUSY:
         return false;
-    case EVENT_OWN:
-        return (event->own_info->traits & IS_ROUTINE) == 0;
+    case EVENT_CUSTOM:
+        return (event->custom_info->traits & IS_ROUTINE) == 0;
     default:
         return true;
     }
@@ -113,7 +113,7 @@ static bool is_notable(const struct view *self, const struct event *event) {
 
 /* Does this event of a program deserve a line in the log?  It does if it tells something new,
  * such as another role or leader or a first lease, or if it sends a message that is not routine. */
-static bool is_news(const struct view *self, const struct event *event) {
+static bool is_notable_for_program(const struct view *self, const struct event *event) {
     if (event->node >= self->nodes)
         return (event_info_of(event)->traits & IS_ROUTINE) == 0;
 
@@ -126,7 +126,7 @@ static bool is_news(const struct view *self, const struct event *event) {
         /* TIME_NEVER: the program leads without a lease, which its role has told already.
          * Renewals are not shown, but it is news when it gives its lease up or has one again. */
         return event->lease_until_us != TIME_NEVER &&
-               (!node->led || state_denies_lease(node) || event->lease_until_us <= event->t_us);
+               (!node->has_led || state_denies_lease(node) || event->lease_until_us <= event->t_us);
     case EVENT_FOLLOW:
         /* Following itself is told by its role, and following nobody is not shown. */
         return event->leader != event->node && event->leader < self->nodes &&
@@ -147,12 +147,12 @@ static bool is_news(const struct view *self, const struct event *event) {
 }
 
 /* Is the event a repetition of the one in this line of the log, so that the line can count it?
- * `programs` says that the nodes are programs, whose repetitions may differ in their terms. */
-static bool repeats(const struct view_line *line, const struct event *event, bool programs) {
+ * `is_program` says that the nodes are programs, whose repetitions may differ in their terms. */
+static bool repeats(const struct view_line *line, const struct event *event, bool is_program) {
     const struct event *logged = &line->event;
     if (event_info_of(logged) != event_info_of(event) || logged->node != event->node)
         return false;
-    if (!programs && logged->term != event->term)
+    if (!is_program && logged->term != event->term)
         return false;
 
     switch (logged->kind) {
@@ -162,17 +162,17 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
     case EVENT_SKIP:
         return logged->skipped == event->skipped;
     case EVENT_ROLE:
-        return programs && text_equal(logged->role_name, event->role_name);
+        return is_program && text_equal(logged->role_name, event->role_name);
     case EVENT_FOLLOW:
-        return programs && logged->leader == event->leader;
+        return is_program && logged->leader == event->leader;
     case EVENT_SEND:
-        if (!programs)
+        if (!is_program)
             return logged->message == event->message;
         /* The same broadcast to one more node, or a later one to a node that had it before. */
         return text_equal(logged->message_type, event->message_type) &&
                (event->t_us == logged->t_us || set_has(line->to, event->to));
     case EVENT_DROP:
-        return logged->reason == event->reason && logged->message == event->message &&
+        return logged->drop_reason == event->drop_reason && logged->message == event->message &&
                logged->origin == event->origin && logged->from == event->from &&
                logged->to == event->to;
     default:
@@ -184,41 +184,41 @@ static bool repeats(const struct view_line *line, const struct event *event, boo
  * and again; one line counts such repetitions, so that nothing else scrolls away.  What is sent
  * to several nodes at once is one line, too. */
 static void log_event(struct view *self, const struct event *event) {
-    const bool programs = self->header.subject->runs_command;
-    if (!(programs ? is_news(self, event) : is_notable(self, event)))
+    const bool is_program = self->header.subject->runs_command;
+    if (!(is_program ? is_notable_for_program(self, event) : is_notable(self, event)))
         return;
 
     /* Look for a recent line that the event repeats.  The repetitions of several nodes
      * interleave, so it need not be the last.  The limit is a matter of taste: beyond it a
      * repetition only gets a new line. */
-    for (int back = 0; back < view_log_count(self) && back < 24; back++) {
+    for (int age = 0; age < view_log_count(self) && age < 24; age++) {
         /* The line that view_log_at() returns, but not const. */
-        struct view_line *line = &self->notable[view_log_at(self, back) - self->notable];
+        struct view_line *line = &self->log[view_log_at(self, age) - self->log];
         const struct event *old = &line->event;
 
         /* Among programs, do not look back past a line that changes the situation: an event without
          * a node (a command, say) or a new leader. */
-        if (programs &&
+        if (is_program &&
             (old->node >= self->nodes || (old->kind == EVENT_ROLE && old->role == ROLE_LEADER)))
             break;
-        if (!repeats(line, event, programs))
+        if (!repeats(line, event, is_program))
             continue;
 
         /* A repetition counts as one more time, except that within one instant messages and all
          * events of a program count once.  A program's message then adds its receiver. */
-        if (event->t_us > line->last_us || (!programs && event->kind != EVENT_SEND))
-            line->times++;
-        else if (programs && event->kind == EVENT_SEND)
+        if (event->t_us > line->last_us || (!is_program && event->kind != EVENT_SEND))
+            line->repeat_count++;
+        else if (is_program && event->kind == EVENT_SEND)
             line->to = set_with(line->to, event->to);
         line->last_us = event->t_us;
         return;
     }
 
-    self->notable[self->notable_count++ % VIEW_NOTABLE_MAX] = (struct view_line){
+    self->log[self->log_total++ % VIEW_LOG_MAX] = (struct view_line){
         .event = *event,
         .last_us = event->t_us,
-        .times = 1,
-        .to = programs && event->kind == EVENT_SEND ? set_of(event->to) : SET_EMPTY,
+        .repeat_count = 1,
+        .to = is_program && event->kind == EVENT_SEND ? set_of(event->to) : SET_EMPTY,
     };
 }
 
@@ -226,14 +226,14 @@ static void log_event(struct view *self, const struct event *event) {
 
 enum { MESSAGE_WEIGHT = 4096 }; /* of one new message; large, so that it can decay in integers */
 
-/* Counts a program's message of the type `word` in a moving average: each message makes all
+/* Counts a program's message of the type `name` in a moving average: each message makes all
  * earlier ones count 1/DECAY less.  A new type takes the place of the rarest one. */
-static void weigh_type(struct view *self, const char *word) {
+static void count_message_type(struct view *self, const char *name) {
     enum { DECAY = 64 };
-    struct view_type *found = NULL, *least = self->type;
-    for (struct view_type *type = self->type; type < self->type + VIEW_TYPES_MAX; type++) {
+    struct view_message_type *found = NULL, *least = self->type;
+    for (struct view_message_type *type = self->type; type < self->type + VIEW_TYPES_MAX; type++) {
         type->weight -= type->weight / DECAY;
-        if (type->word[0] != '\0' && text_equal(type->word, word))
+        if (type->name[0] != '\0' && text_equal(type->name, name))
             found = type;
         if (type->weight < least->weight)
             least = type;
@@ -242,7 +242,7 @@ static void weigh_type(struct view *self, const char *word) {
     if (found == NULL) {
         found = least;
         found->weight = 0;
-        text_copy(found->word, sizeof found->word, word);
+        text_copy(found->name, sizeof found->name, name);
     }
 
     found->weight += MESSAGE_WEIGHT;
@@ -253,7 +253,7 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
     uint32_t weight = 0, all = 0;
     for (int i = 0; i < VIEW_TYPES_MAX; i++) {
         all += self->type[i].weight;
-        if (text_equal(self->type[i].word, type))
+        if (text_equal(self->type[i].name, type))
             weight = self->type[i].weight;
     }
 
@@ -262,22 +262,22 @@ bool view_is_routine(const struct view *self, uint8_t from, const char *type, in
 }
 
 /* A program begins each life as a follower, and the trace tells only what changes. */
-static const char *role_so_far(const struct view *self, const struct view_report *report) {
+static const char *current_role(const struct view *self, const struct view_report *report) {
     const bool is_implied = report->role[0] == '\0' && self->state->subject->speaks_node_protocol;
     return is_implied ? role_names[ROLE_FOLLOWER] : report->role;
 }
 
 /* Keeps what a program reports with this event.  A restart clears all but the stored value. */
-static void note_report(struct view *self, const struct event *event) {
+static void record_report(struct view *self, const struct event *event) {
     struct view_report *report = &self->reported[event->node];
     switch (event->kind) {
     case EVENT_START:
         report->error[0] = '\0';
         report->role[0] = '\0';
-        report->why[0] = '\0';
-        report->role_word_us = event->t_us;
+        report->reason[0] = '\0';
+        report->role_since_us = event->t_us;
         report->follows_us = TIME_PAST;
-        report->woken_us = TIME_PAST;
+        report->last_alarm_us = TIME_PAST;
         report->error_us = TIME_PAST;
         if (self->state->node[event->node].is_wiped) {
             report->stored[0] = '\0';
@@ -285,23 +285,23 @@ static void note_report(struct view *self, const struct event *event) {
         }
         break;
     case EVENT_ROLE:
-        if (!text_equal(role_so_far(self, report), event->role_name))
-            report->role_word_us = event->t_us;
+        if (!text_equal(current_role(self, report), event->role_name))
+            report->role_since_us = event->t_us;
         text_copy(report->role, sizeof report->role, event->role_name);
-        text_copy(report->why, sizeof report->why, event->explanation);
+        text_copy(report->reason, sizeof report->reason, event->explanation);
         break;
     case EVENT_FOLLOW:
         if (self->state->node[event->node].follows != event->leader)
             report->follows_us = event->t_us;
         if (event->explanation[0] != '\0')
-            text_copy(report->why, sizeof report->why, event->explanation);
+            text_copy(report->reason, sizeof report->reason, event->explanation);
         break;
     case EVENT_LEASE: /* a node that leads follows nobody */
         if (self->state->node[event->node].follows != NODE_NONE)
             report->follows_us = event->t_us;
         break;
     case EVENT_ALARM:
-        report->woken_us = event->t_us;
+        report->last_alarm_us = event->t_us;
         break;
     case EVENT_STORE:
         text_copy(report->stored, sizeof report->stored, event->stored_value);
@@ -318,9 +318,9 @@ static void note_report(struct view *self, const struct event *event) {
 
 /* ---- messages ---- */
 
-bool view_any_travels(const struct view *self, int64_t now_us) {
-    for (int i = 0; i < self->state->flight_count; i++) {
-        const struct state_flight *flight = &self->state->flight[i];
+bool view_has_message_in_flight(const struct view *self, int64_t now_us) {
+    for (int i = 0; i < self->state->in_flight_count; i++) {
+        const struct state_message *flight = &self->state->in_flight[i];
         if (flight->message != MESSAGE_ACKNOWLEDGEMENT && flight->due_us > now_us)
             return true;
     }
@@ -329,25 +329,26 @@ bool view_any_travels(const struct view *self, int64_t now_us) {
 
 /* Keeps the last dropped messages for display, except those that were replaced or had already
  * done their job.  A message that is delivered and then ignored is no longer in flight at its
- * DROP, so the last delivery is kept in `arrived`. */
-static void note_arrival(struct view *self, const struct event *event) {
-    const enum drop_reason reason = event->reason;
-    /* `arrived` may be another message, and has the id 0 until the first delivery. */
-    const struct state_flight *flight = state_flight(self->state, event->id);
+ * DROP, so the last delivery is kept in `last_delivered`. */
+static void record_arrival(struct view *self, const struct event *event) {
+    const enum drop_reason reason = event->drop_reason;
+    /* `last_delivered` may be another message, and has the id 0 until the first delivery. */
+    const struct state_message *flight = state_message(self->state, event->id);
     if (flight == NULL)
-        flight = &self->arrived;
+        flight = &self->last_delivered;
     if (flight->id != event->id || event->id == 0)
         return;
 
     if (event->kind == EVENT_DELIVER) {
-        self->arrived = *flight;
+        self->last_delivered = *flight;
     } else if (event->message != MESSAGE_ACKNOWLEDGEMENT && reason != DROP_SUPERSEDED &&
                reason != DROP_OVERTAKEN && reason != DROP_UNANSWERED &&
                reason != DROP_NOT_FOLLOWER) {
-        if (self->end_count == VIEW_ENDS_MAX)
+        if (self->drop_count == VIEW_DROPS_MAX)
             /* When the list is full, the oldest makes way. */
-            memmove(self->end, self->end + 1, (size_t)--self->end_count * sizeof self->end[0]);
-        self->end[self->end_count++] = (struct view_end){ *flight, reason };
+            memmove(self->drops, self->drops + 1,
+                    (size_t)--self->drop_count * sizeof self->drops[0]);
+        self->drops[self->drop_count++] = (struct view_drop){ *flight, reason };
     }
 }
 
@@ -360,13 +361,13 @@ static uint8_t find_committer(const struct state *before, const struct event *ev
                               struct node_set side) {
     if (event->kind == EVENT_LEASE && event->lease_until_us != TIME_NEVER) {
         const bool enough = !before->subject->has_known_quorum ||
-                            state_is_quorum(before, set_and(event->votes, side));
-        const bool runs = event->lease_until_us > event->t_us;
-        return enough && runs && set_has(side, event->node) ? event->node : NODE_NONE;
+                            state_is_quorum(before, set_intersect(event->votes, side));
+        const bool is_valid = event->lease_until_us > event->t_us;
+        return enough && is_valid && set_has(side, event->node) ? event->node : NODE_NONE;
     }
 
-    const uint8_t able = set_first(set_and(before->availability.able, side));
-    return able != NODE_NONE && before->node[able].lease_us == TIME_NEVER ? able : NODE_NONE;
+    const uint8_t able = set_first(set_intersect(before->availability.serving, side));
+    return able != NODE_NONE && before->node[able].lease_until_us == TIME_NEVER ? able : NODE_NONE;
 }
 
 /* Advances the two imaginary clients.  Each sends one write when a cut is made, which a leader
@@ -378,17 +379,17 @@ static void update_clients(struct side_clients *self, const struct state *before
         self->client[0].write == SIDE_ACKNOWLEDGED && self->client[1].write == SIDE_ACKNOWLEDGED;
     for (struct side_client *client = self->client; client < self->client + SIDE_CLIENTS;
          client++) {
-        if (self->cut && client->write == SIDE_UNACKNOWLEDGED) {
+        if (self->is_partitioned && client->write == SIDE_UNACKNOWLEDGED) {
             client->leader = find_committer(before, event, client->side);
             if (client->leader != NODE_NONE)
                 client->write = SIDE_ACKNOWLEDGED;
-        } else if (!self->cut && client->write == SIDE_ACKNOWLEDGED) {
+        } else if (!self->is_partitioned && client->write == SIDE_ACKNOWLEDGED) {
             /* Once all follow one leader, its data wins. */
             const uint8_t leader =
-                state_agreed(before, set_all(before->elect.nodes), before->now_us);
+                state_agreed_leader(before, set_all(before->elect.nodes), before->now_us);
             if (leader == NODE_NONE)
                 continue;
-            client->write = both && !set_has(client->side, leader) ? SIDE_LOST : SIDE_KEPT;
+            client->write = both && !set_has(client->side, leader) ? SIDE_LOST : SIDE_PRESERVED;
         }
     }
 
@@ -398,12 +399,12 @@ static void update_clients(struct side_clients *self, const struct state *before
     /* New sides have new clients. */
     struct cuts cuts = before->cuts;
     struct node_set side[NODES_MAX];
-    const bool was_cut = self->cut;
-    if (!cuts_command(&cuts, &event->command))
+    const bool was_cut = self->is_partitioned;
+    if (!cuts_apply(&cuts, &event->command))
         return;
 
-    self->cut = cuts_sides(&cuts, side) > 1;
-    if (!self->cut)
+    self->is_partitioned = cuts_sides(&cuts, side) > 1;
+    if (!self->is_partitioned)
         return;
     /* The same two sides keep their clients.  Of more than two, only the first two have any. */
     if (was_cut && set_equal(side[0], self->client[0].side) &&
@@ -415,22 +416,22 @@ static void update_clients(struct side_clients *self, const struct state *before
     }
 }
 
-void view_event(struct view *self, const struct event *event) {
+void view_on_event(struct view *self, const struct event *event) {
     const struct subject *subject = self->header.subject;
     log_event(self, event);
-    story_event(&self->story, self->state, event);
-    last_election_update(&self->last_election, &self->story, self->state);
+    incident_on_event(&self->incident, self->state, event);
+    last_election_update(&self->last_election, &self->incident, self->state);
     if (!subject->runs_in_real_time)
         update_clients(&self->clients, self->state, event);
     if (subject->reports_roles && event->node < self->nodes)
-        note_report(self, event);
-    if (subject_tell_of(subject)->view_event != NULL)
-        subject_tell_of(subject)->view_event(self, event);
+        record_report(self, event);
+    if (subject_describe_of(subject)->on_view_event != NULL)
+        subject_describe_of(subject)->on_view_event(self, event);
 
     if (event->kind == EVENT_SEND && subject->speaks_node_protocol) {
-        weigh_type(self, event->message_type);
+        count_message_type(self, event->message_type);
     } else if (event->kind == EVENT_DELIVER || event->kind == EVENT_DROP) {
-        note_arrival(self, event);
+        record_arrival(self, event);
     } else if (event->kind == EVENT_ERROR && subject->runs_command) {
         text_copy(self->error, sizeof self->error, event->detail);
         self->error_us = event->t_us;

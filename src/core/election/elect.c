@@ -46,21 +46,22 @@ struct step_context {
 
 /* Is this safeguard switched off by `--break`?  In the real protocol none is. */
 static bool broken(const struct step_context *step, enum rule rule) {
-    return rule_broken(step->config->broken, rule);
+    return rule_is_broken(step->config->broken, rule);
 }
 
 /* Has the node's last vote ended, so that it may vote for any node? */
-static bool is_free(const struct step_context *step) {
-    return elect_free(step->self, step->now_us);
+static bool can_vote(const struct step_context *step) {
+    return elect_can_vote(step->self, step->now_us);
 }
 
 static bool is_quorum(const struct step_context *step, struct node_set votes) {
-    return quorum_holds(step->config->policy, step->config->nodes, step->membership.members, votes);
+    return quorum_reached(step->config->policy, step->config->nodes, step->membership.members,
+                          votes);
 }
 
 /* May a node bypass the ring (rule 8)?  In the textbook ring it never does. */
-static bool may_ask_directly(const struct elect_config *config) {
-    return config->policy != QUORUM_NONE && !rule_broken(config->broken, RULE_DIRECT_MESSAGES);
+static bool can_broadcast(const struct elect_config *config) {
+    return config->policy != QUORUM_NONE && !rule_is_broken(config->broken, RULE_DIRECT_MESSAGES);
 }
 
 /* Has another node been granted a lease in our term, or in a later one?  Only the policy
@@ -68,14 +69,14 @@ static bool may_ask_directly(const struct elect_config *config) {
  * single vote would prevent that.  If the greatest granted term is that of our own lease, we may
  * renew it. */
 static bool term_is_taken(const struct step_context *step) {
-    const uint32_t granted = step->membership.granted;
+    const uint32_t granted = step->membership.granted_term;
     return step->config->policy == QUORUM_ACTIVE && !broken(step, RULE_GRANTED_TERM) &&
            step->self->hard_state.term <= granted && step->self->lease_term != granted;
 }
 
 /* Returns the next term.  Terms saturate instead of wrapping, so that no message can make one
  * fall. */
-static uint32_t term_after(uint32_t term) {
+static uint32_t next_term(uint32_t term) {
     return term == UINT32_MAX ? term : term + 1;
 }
 
@@ -84,44 +85,44 @@ static uint32_t term_after(uint32_t term) {
 /* Appends an effect to the output of the step, and returns it for the caller to fill in. */
 static struct effect *emit(const struct step_context *step) {
     REQUIRE(step->out->count < EFFECTS_MAX);
-    return &step->out->v[step->out->count++];
+    return &step->out->items[step->out->count++];
 }
 
 /* Reports that a message ends at this node without its effect, and why. */
 static void emit_drop(const struct step_context *step, struct message message,
                       enum drop_reason reason) {
     /* Our own message has no hop number if it never went on the ring: then nothing is dropped. */
-    if (message.from == step->self->me && message.hop == 0)
+    if (message.from == step->self->id && message.hop == 0)
         return;
-    *emit(step) = (struct effect){ .kind = EFFECT_DROP, .message = message, .reason = reason };
+    *emit(step) = (struct effect){ .kind = EFFECT_DROP, .message = message, .drop_reason = reason };
 }
 
 /* Reports the node's role and term, after one of them has changed. */
-static void emit_role(const struct step_context *step, enum reason why) {
+static void emit_role(const struct step_context *step, enum reason reason) {
     const struct elect *self = step->self;
     *emit(step) = (struct effect){
-        .kind = EFFECT_ROLE, .role = self->role, .term = self->hard_state.term, .why = why
+        .kind = EFFECT_ROLE, .role = self->role, .term = self->hard_state.term, .reason = reason
     };
 }
 
 /* Sets the term and the vote, and has them stored before any later message of this step is sent. */
-static void persist(const struct step_context *step, uint32_t term, uint8_t voted) {
-    step->self->hard_state = (struct hard_state){ .term = term, .voted = voted };
+static void persist(const struct step_context *step, uint32_t term, uint8_t voted_for) {
+    step->self->hard_state = (struct hard_state){ .term = term, .voted_for = voted_for };
     *emit(step) = (struct effect){ .kind = EFFECT_PERSIST, .hard_state = step->self->hard_state };
 }
 
 /* Reports the node's term and vote as an EFFECT_VOTE, EFFECT_FOLLOW or EFFECT_RELEASE. */
-static void emit_vote(const struct step_context *step, enum effect_kind kind, enum reason why) {
+static void emit_vote(const struct step_context *step, enum effect_kind kind, enum reason reason) {
     const struct elect *self = step->self;
     *emit(step) = (struct effect){ .kind = kind,
-                                   .why = why,
+                                   .reason = reason,
                                    .hard_state = self->hard_state,
                                    .term = self->hard_state.term,
                                    .until_us = self->vote_until_us };
 }
 
 /* Returns when a vote that is given now ends: after P. */
-static int64_t vote_end(const struct step_context *step) {
+static int64_t vote_expiry_us(const struct step_context *step) {
     const struct timers *timers = &step->config->timers;
     if (broken(step, RULE_LEASE_WITHIN_VOTES))
         return step->now_us + timers->lease_us / 2;
@@ -129,18 +130,18 @@ static int64_t vote_end(const struct step_context *step) {
 }
 
 /* Makes a candidate or a leader a follower, without a lease.  Term, vote and its expiry stay. */
-static void become_follower(const struct step_context *step, enum reason why) {
+static void become_follower(const struct step_context *step, enum reason reason) {
     struct elect *self = step->self;
     if (self->role == ROLE_FOLLOWER)
         return;
 
     self->role = ROLE_FOLLOWER;
-    self->lease_us = TIME_PAST;
+    self->lease_until_us = TIME_PAST;
     self->lease_term = 0;
     self->candidate_since_us = TIME_PAST;
-    self->heartbeat_us = TIME_PAST;
-    self->answers = SET_EMPTY;
-    emit_role(step, why);
+    self->next_heartbeat_us = TIME_PAST;
+    self->collected_votes = SET_EMPTY;
+    emit_role(step, reason);
 }
 
 /* ---- rule 7: hops ---------------------------------------------------------- */
@@ -150,62 +151,63 @@ static void become_follower(const struct step_context *step, enum reason why) {
  * message has completed the round, and NODE_NONE if no node is left: a message never goes beyond
  * its origin. */
 static uint8_t next_target(const struct step_context *step, uint8_t after, uint8_t origin) {
-    const uint8_t me = step->self->me;
+    const uint8_t id = step->self->id;
     /* Without skipping, only the direct neighbour is ever tried. */
     if (broken(step, RULE_HOP_SKIP))
-        return after == me ? step->config->next[me] : NODE_NONE;
-    if (after == origin && after != me)
+        return after == id ? step->config->next[id] : NODE_NONE;
+    if (after == origin && after != id)
         return NODE_NONE; /* the origin itself did not answer */
 
     uint8_t target = step->config->next[after];
-    while (target != me && target != origin && set_has(step->membership.absent, target)) {
+    while (target != id && target != origin && set_has(step->membership.absent, target)) {
         target = step->config->next[target];
     }
 
-    if (target != me && set_has(step->membership.absent, target))
+    if (target != id && set_has(step->membership.absent, target))
         return NODE_NONE; /* a dead origin */
     return target;
 }
 
-int64_t elect_hop_wait_us(const struct elect *self, const struct timers *timers) {
+int64_t elect_hop_timeout_us(const struct elect *self, const struct timers *timers) {
     int64_t wait_us = timers->hop_timeout_us;
     for (int i = 0; i < self->backoff; i++)
         wait_us *= 2;
     return wait_us;
 }
 
-/* Stops waiting for the hop at index `at`, and zeroes the entry that becomes free. */
-static void waiting_remove(struct elect *self, int at) {
-    for (int i = at; i + 1 < self->waiting_count; i++)
-        self->waiting[i] = self->waiting[i + 1];
-    self->waiting_count--;
-    self->waiting[self->waiting_count] = (struct waiting){ 0 };
+/* Stops waiting for the hop at index `index`, and zeroes the entry that becomes free. */
+static void remove_pending_hop(struct elect *self, int index) {
+    for (int i = index; i + 1 < self->pending_hop_count; i++)
+        self->pending_hops[i] = self->pending_hops[i + 1];
+    self->pending_hop_count--;
+    self->pending_hops[self->pending_hop_count] = (struct pending_hop){ 0 };
 }
 
 /* Sends a message to the node `to` under a new hop number, and waits for the acknowledgement
  * until the timeout of a hop. */
 static void send_hop(const struct step_context *step, struct message message, uint8_t to) {
     struct elect *self = step->self;
-    message.from = self->me;
-    message.hop = ++self->hop;
-    message.tried_us = step->now_us;
+    message.from = self->id;
+    message.hop = ++self->last_hop;
+    message.hop_sent_us = step->now_us;
 
-    /* forward() keeps at most one hop for each kind and origin, and WAITING_MAX allows for that. */
-    REQUIRE(self->waiting_count < WAITING_MAX);
-    self->waiting[self->waiting_count++] =
-        (struct waiting){ .message = message,
-                          .to = to,
-                          .deadline_us =
-                              step->now_us + elect_hop_wait_us(self, &step->config->timers) };
+    /* forward() keeps at most one hop for each kind and origin, and PENDING_HOPS_MAX allows for
+     * that. */
+    REQUIRE(self->pending_hop_count < PENDING_HOPS_MAX);
+    self->pending_hops[self->pending_hop_count++] =
+        (struct pending_hop){ .message = message,
+                              .to = to,
+                              .deadline_us = step->now_us +
+                                             elect_hop_timeout_us(self, &step->config->timers) };
     *emit(step) = (struct effect){ .kind = EFFECT_SEND, .to = to, .message = message };
 }
 
 /* Rule 7: sends a message to the next node after `after` on the ring, or drops it if none is
  * left.  Returns true if nothing was sent because the message is our own and has completed its
  * round; the caller must then handle its return. */
-static bool pass(const struct step_context *step, struct message message, uint8_t after) {
+static bool send_to_next(const struct step_context *step, struct message message, uint8_t after) {
     const uint8_t to = next_target(step, after, message.origin);
-    if (to == step->self->me)
+    if (to == step->self->id)
         return true;
     if (to == NODE_NONE)
         emit_drop(step, message, DROP_UNANSWERED);
@@ -218,12 +220,12 @@ static bool pass(const struct step_context *step, struct message message, uint8_
 /* Does the message `new` make the unacknowledged message `old` obsolete?  It does if both have
  * one origin and one kind.  A release also replaces the heartbeats that it ends, or the next
  * node could learn of a resignation and vote for that leader afterwards. */
-static bool replaces(const struct message *new, const struct message *old) {
+static bool supersedes(const struct message *new, const struct message *old) {
     if (new->origin != old->origin)
         return false;
 
-    const bool releases = new->kind == MESSAGE_RESIGNATION && old->kind == MESSAGE_HEARTBEAT;
-    return new->kind == old->kind || (releases && old->term <= new->term);
+    const bool is_resignation = new->kind == MESSAGE_RESIGNATION && old->kind == MESSAGE_HEARTBEAT;
+    return new->kind == old->kind || (is_resignation && old->term <= new->term);
 }
 
 /* Sends a message on along the ring, and gives up the unacknowledged ones that it makes
@@ -231,42 +233,42 @@ static bool replaces(const struct message *new, const struct message *old) {
  * absent. */
 static bool forward(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
-    for (int i = 0; i < self->waiting_count;) {
-        const struct message old = self->waiting[i].message;
-        if (!replaces(&message, &old)) {
+    for (int i = 0; i < self->pending_hop_count;) {
+        const struct message old = self->pending_hops[i].message;
+        if (!supersedes(&message, &old)) {
             i++;
             continue;
         }
 
-        waiting_remove(self, i);
+        remove_pending_hop(self, i);
         emit_drop(step, old, DROP_SUPERSEDED);
 
         /* A silent node sends no timely answer to end the backoff.  If each message is replaced
          * before its wait ends, that node is never skipped, and only rule 8 could get past it. */
-        if (self->backoff > 0 && !may_ask_directly(step->config))
+        if (self->backoff > 0 && !can_broadcast(step->config))
             self->backoff--;
     }
 
-    return pass(step, message, self->me);
+    return send_to_next(step, message, self->id);
 }
 
-void elect_answered(struct elect *self, const struct timers *timers, const struct message *ack,
-                    int64_t now_us) {
-    /* An acknowledgement echoes the tried_us of its hop, so both times are on our clock. */
-    const int64_t took_us = now_us - ack->tried_us;
-    const int64_t wait_us = elect_hop_wait_us(self, timers);
+void elect_handle_ack(struct elect *self, const struct timers *timers, const struct message *ack,
+                      int64_t now_us) {
+    /* An acknowledgement echoes the hop_sent_us of its hop, so both times are on our clock. */
+    const int64_t rtt_us = now_us - ack->hop_sent_us;
+    const int64_t wait_us = elect_hop_timeout_us(self, timers);
 
     /* If the answer took longer than we wait, the links are slower than the timers assume.
      * Double the wait, up to about H, or every node would send every message twice. */
-    if (took_us <= timers->hop_timeout_us)
+    if (rtt_us <= timers->hop_timeout_us)
         self->backoff = 0;
-    else if (took_us > wait_us && wait_us < timers->heartbeat_us)
+    else if (rtt_us > wait_us && wait_us < timers->heartbeat_us)
         self->backoff++;
 
-    for (int i = 0; i < self->waiting_count; i++) {
-        if (self->waiting[i].message.hop != ack->hop)
+    for (int i = 0; i < self->pending_hop_count; i++) {
+        if (self->pending_hops[i].message.hop != ack->hop)
             continue;
-        waiting_remove(self, i);
+        remove_pending_hop(self, i);
         return;
     }
 }
@@ -275,46 +277,46 @@ void elect_answered(struct elect *self, const struct timers *timers, const struc
 
 /* Rule 8: our last message did not get round the ring, so send this one to all nodes at once,
  * without acknowledgements.  A pre-vote does not go to better nodes, which would refuse it. */
-static void ask_directly(const struct step_context *step, struct message message) {
-    const uint8_t me = step->self->me;
+static void broadcast(const struct step_context *step, struct message message) {
+    const uint8_t id = step->self->id;
     message.direct = true;
     if (message.kind == MESSAGE_HEARTBEAT)
-        message.why = WHY_NOT_RETURNED;
+        message.reason = REASON_NOT_RETURNED;
 
-    for (uint8_t to = step->config->next[me]; to != me; to = step->config->next[to]) {
-        const bool is_better = message.kind == MESSAGE_PRE_VOTE && to < me;
-        if (is_better || set_has(step->membership.absent, to))
+    for (uint8_t to = step->config->next[id]; to != id; to = step->config->next[to]) {
+        const bool has_higher_priority = message.kind == MESSAGE_PRE_VOTE && to < id;
+        if (has_higher_priority || set_has(step->membership.absent, to))
             continue;
         *emit(step) = (struct effect){ .kind = EFFECT_SEND, .to = to, .message = message };
     }
 }
 
 /* Sends another node's message on along the ring, or back to its origin if it came directly. */
-static void pass_on(const struct step_context *step, struct message message) {
+static void relay(const struct step_context *step, struct message message) {
     if (!message.direct) {
         (void)forward(step, message); /* true only of our own messages */
         return;
     }
 
-    message.from = step->self->me;
+    message.from = step->self->id;
     *emit(step) = (struct effect){ .kind = EFFECT_SEND, .to = message.origin, .message = message };
 }
 
 /* Adds a direct answer to those that have come before, and puts all their votes into *message.
  * It does nothing for a message from the ring, or if we no longer collect answers. */
-static void add_answers(const struct step_context *step, struct message *message) {
+static void collect_votes(const struct step_context *step, struct message *message) {
     struct elect *self = step->self;
-    if (!message->direct || set_is_empty(self->answers))
+    if (!message->direct || set_is_empty(self->collected_votes))
         return;
 
-    self->answers = set_or(self->answers, message->votes);
-    message->votes = self->answers;
+    self->collected_votes = set_union(self->collected_votes, message->votes);
+    message->votes = self->collected_votes;
 }
 
 /* Has every node that is not known to be dead agreed to our last message? */
-static bool all_have_answered(const struct step_context *step) {
+static bool all_have_voted(const struct step_context *step) {
     const struct node_set all = set_minus(set_all(step->config->nodes), step->membership.absent);
-    return set_is_empty(set_minus(all, step->self->answers));
+    return set_is_empty(set_minus(all, step->self->collected_votes));
 }
 
 /* ---- rules 2 and 4: our own message is back ----------------------------------- */
@@ -322,7 +324,7 @@ static bool all_have_answered(const struct step_context *step) {
 /* Is there a term left in which the node can vote for itself?  Terms saturate, so there is none
  * once it has voted for another node in the last one. */
 static bool may_vote_for_itself(const struct elect *self) {
-    return self->hard_state.term < UINT32_MAX || self->hard_state.voted == self->me;
+    return self->hard_state.term < UINT32_MAX || self->hard_state.voted_for == self->id;
 }
 
 /* Rule 2: our own pre-vote is back, or a direct answer to it.  If a quorum is free to vote for
@@ -331,14 +333,14 @@ static bool may_vote_for_itself(const struct elect *self) {
 static void on_own_pre_vote(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     if (self->role == ROLE_FOLLOWER)
-        add_answers(step, &message);
+        collect_votes(step, &message);
 
     if (self->role != ROLE_FOLLOWER) {
         emit_drop(step, message, DROP_NOT_FOLLOWER);
-    } else if (!is_free(step) || !may_vote_for_itself(self)) {
+    } else if (!can_vote(step) || !may_vote_for_itself(self)) {
         emit_drop(step, message, DROP_VOTED_MEANWHILE);
-    } else if (set_is_empty(self->answers)) {
-        emit_drop(step, message, DROP_GAVE_WAY);
+    } else if (set_is_empty(self->collected_votes)) {
+        emit_drop(step, message, DROP_YIELDED);
     } else if (!broken(step, RULE_PRE_VOTE_QUORUM) && !is_quorum(step, message.votes)) {
         /* A direct answer is not lost: it counts together with those that follow. */
         if (!message.direct)
@@ -346,14 +348,14 @@ static void on_own_pre_vote(const struct step_context *step, struct message mess
     } else {
         /* The ring works, so the first heartbeat need not be sent directly. */
         if (!message.direct)
-            self->answers = SET_EMPTY;
+            self->collected_votes = SET_EMPTY;
 
-        persist(step, term_after(self->hard_state.term), self->me);
-        self->follows = false;
+        persist(step, next_term(self->hard_state.term), self->id);
+        self->is_following = false;
         self->role = ROLE_CANDIDATE;
         self->candidate_since_us = step->now_us;
-        self->heartbeat_us = step->now_us; /* rule 5 sends it later in this step */
-        emit_role(step, WHY_PRE_VOTE_WON);
+        self->next_heartbeat_us = step->now_us; /* rule 5 sends it later in this step */
+        emit_role(step, REASON_PRE_VOTE_WON);
     }
 }
 
@@ -361,17 +363,17 @@ static void on_own_pre_vote(const struct step_context *step, struct message mess
  * quorum. */
 static void grant_lease(const struct step_context *step, int64_t lease_us, struct node_set votes) {
     struct elect *self = step->self;
-    self->lease_us = lease_us;
+    self->lease_until_us = lease_us;
     self->lease_term = self->hard_state.term;
     if (self->role != ROLE_LEADER) {
         self->role = ROLE_LEADER;
-        emit_role(step, WHY_QUORUM_VOTED);
+        emit_role(step, REASON_QUORUM_VOTED);
     }
 
     *emit(step) = (struct effect){ .kind = EFFECT_LEASE,
-                                   .why = WHY_QUORUM_VOTED,
+                                   .reason = REASON_QUORUM_VOTED,
                                    .term = self->lease_term,
-                                   .until_us = self->lease_us,
+                                   .until_us = self->lease_until_us,
                                    .votes = votes };
 }
 
@@ -380,10 +382,10 @@ static void grant_lease(const struct step_context *step, int64_t lease_us, struc
  * vote began before that.  If message.need asks for a higher term, move to that term. */
 static void on_own_heartbeat(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
-    const int64_t counted_from =
+    const int64_t lease_start_us =
         broken(step, RULE_LEASE_FROM_SEND) ? step->now_us : message.sent_us;
-    const int64_t lease_us = counted_from + step->config->timers.lease_us;
-    enum reason why = WHY_TERM_NEEDED;
+    const int64_t lease_us = lease_start_us + step->config->timers.lease_us;
+    enum reason reason = REASON_TERM_NEEDED;
     if (self->role == ROLE_FOLLOWER) {
         emit_drop(step, message, DROP_NOT_LEADING);
         return;
@@ -391,21 +393,23 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
 
     /* Is it our latest heartbeat?  That one was sent H before the next is due. */
     const bool in_my_term = message.term == self->hard_state.term || broken(step, RULE_REPLY_TERM);
-    const bool is_last =
-        in_my_term && message.sent_us + step->config->timers.heartbeat_us == self->heartbeat_us;
+    const bool is_latest = in_my_term && message.sent_us + step->config->timers.heartbeat_us ==
+                                             self->next_heartbeat_us;
 
     /* A term in which another node has led is of no use: we need the one after it. */
-    if (in_my_term && term_is_taken(step) && message.need <= step->membership.granted) {
-        message.need = term_after(step->membership.granted);
-        why = WHY_TERM_SPENT;
+    if (in_my_term && term_is_taken(step) && message.needed_term <= step->membership.granted_term) {
+        message.needed_term = next_term(step->membership.granted_term);
+        reason = REASON_TERM_TAKEN;
     }
 
-    /* Count the votes.  Unless `answers` is emptied, rule 5 sends the next heartbeat directly. */
-    if (is_last)
-        add_answers(step, &message);
+    /* Count the votes.  Unless `collected_votes` is emptied, rule 5 sends the next heartbeat
+     * directly. */
+    if (is_latest)
+        collect_votes(step, &message);
     const bool has_quorum = is_quorum(step, message.votes) || broken(step, RULE_REPLY_QUORUM);
-    if (!message.direct && ((is_last && has_quorum) || message.need > self->hard_state.term)) {
-        self->answers = SET_EMPTY; /* the ring works */
+    if (!message.direct &&
+        ((is_latest && has_quorum) || message.needed_term > self->hard_state.term)) {
+        self->collected_votes = SET_EMPTY; /* the ring works */
     }
 
     /* Grant the lease, or report why not. */
@@ -419,7 +423,7 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
             emit_drop(step, message, DROP_NO_QUORUM);
     } else if (lease_us <= step->now_us) {
         emit_drop(step, message, DROP_TOO_LATE);
-    } else if (lease_us <= self->lease_us) {
+    } else if (lease_us <= self->lease_until_us) {
         /* A newer heartbeat has already renewed the lease. */
         if (!message.direct)
             emit_drop(step, message, DROP_OVERTAKEN);
@@ -429,12 +433,12 @@ static void on_own_heartbeat(const struct step_context *step, struct message mes
 
     /* Whether or not we lead now, take the term that a voter needs, and vote for ourselves in
      * it. */
-    if (message.need > self->hard_state.term) {
-        persist(step, message.need, self->me);
-        emit_role(step, why);
+    if (message.needed_term > self->hard_state.term) {
+        persist(step, message.needed_term, self->id);
+        emit_role(step, reason);
         /* The heartbeats in flight are useless now, and free nodes may soon start a pre-vote. */
         if (!broken(step, RULE_TERM_AT_ONCE))
-            self->heartbeat_us = step->now_us;
+            self->next_heartbeat_us = step->now_us;
     }
 }
 
@@ -451,7 +455,7 @@ static void on_own_message(const struct step_context *step, struct message messa
 /* Will the node's next pre-vote be sent directly?  It will if a pre-vote has brought no leader
  * since the node last voted, for then the ring may be broken. */
 static bool is_retry(const struct elect *self, const struct elect_config *config) {
-    return self->pre_vote_us != TIME_PAST && may_ask_directly(config);
+    return self->last_pre_vote_us != TIME_PAST && can_broadcast(config);
 }
 
 /* Returns how much longer than the best node this one waits before a pre-vote, so that the best
@@ -459,12 +463,12 @@ static bool is_retry(const struct elect *self, const struct elect_config *config
  * may try. */
 static int64_t slot_us(const struct elect *self, const struct elect_config *config) {
     const struct timers *timers = &config->timers;
-    return self->me * (is_retry(self, config) ? timers->hop_timeout_us : timers->stagger_us);
+    return self->id * (is_retry(self, config) ? timers->hop_timeout_us : timers->stagger_us);
 }
 
 /* A better node's pre-vote has arrived: withdraw our own, and put off the next one so that the
  * better node can win.  We wait for E, as if we had just started a pre-vote ourselves. */
-static void give_way(const struct step_context *step, struct message message) {
+static void yield_to_candidate(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
 
     /* In the textbook ring every node tries. */
@@ -474,19 +478,19 @@ static void give_way(const struct step_context *step, struct message message) {
     int64_t pre_vote_us = step->now_us;
     /* A direct pre-vote after a failed one gets only TH, or a better node that keeps failing
      * would hold us back for ever.  This cancels what elect_pre_vote_deadline() adds. */
-    if (message.direct && self->pre_vote_us != TIME_PAST) {
+    if (message.direct && self->last_pre_vote_us != TIME_PAST) {
         pre_vote_us += step->config->timers.hop_timeout_us -
                        step->config->timers.pre_vote_interval_us - slot_us(self, step->config);
     }
 
-    self->answers = SET_EMPTY;
-    if (pre_vote_us > self->pre_vote_us)
-        self->pre_vote_us = pre_vote_us;
+    self->collected_votes = SET_EMPTY;
+    if (pre_vote_us > self->last_pre_vote_us)
+        self->last_pre_vote_us = pre_vote_us;
 }
 
-int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t me, enum role role,
+int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t id, enum role role,
                                 uint8_t origin, bool direct) {
-    if (role != ROLE_FOLLOWER || origin >= me || direct)
+    if (role != ROLE_FOLLOWER || origin >= id || direct)
         return 0;
 
     /* Without a quorum no votes are counted, so the pre-vote is the only safeguard. */
@@ -505,74 +509,76 @@ int64_t elect_pre_vote_grace_us(const struct elect_config *config, uint8_t me, e
  * so that of several pre-votes only the best gets round the ring. */
 static void on_pre_vote(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
-    const bool goes_first = message.origin < self->me || self->resigned;
+    const bool has_priority = message.origin < self->id || self->resigned;
     const int64_t grace_us =
-        elect_pre_vote_grace_us(step->config, self->me, self->role, message.origin, message.direct);
-    const bool is_free_in_time = elect_free(self, step->now_us + grace_us);
+        elect_pre_vote_grace_us(step->config, self->id, self->role, message.origin, message.direct);
+    const bool can_vote_in_time = elect_can_vote(self, step->now_us + grace_us);
 
-    if (!is_free_in_time && !broken(step, RULE_LEADER_STICKINESS)) {
-        emit_drop(step, message, DROP_NOT_FREE);
-    } else if (!goes_first && !broken(step, RULE_EXTINCTION)) {
-        emit_drop(step, message, DROP_WORSE);
+    if (!can_vote_in_time && !broken(step, RULE_LEADER_STICKINESS)) {
+        emit_drop(step, message, DROP_VOTE_STILL_VALID);
+    } else if (!has_priority && !broken(step, RULE_EXTINCTION)) {
+        emit_drop(step, message, DROP_LOWER_PRIORITY);
     } else {
-        if (goes_first)
-            give_way(step, message);
-        message.votes = set_with(message.votes, self->me);
+        if (has_priority)
+            yield_to_candidate(step, message);
+        message.votes = set_with(message.votes, self->id);
         /* The trace tells whether the origin is better, or goes first only because we resigned. */
-        message.why = message.origin > self->me && self->resigned ? WHY_GOES_FIRST : WHY_BETTER;
-        if (is_free_in_time && !is_free(step))
-            message.why = WHY_FREE_SOON;
-        pass_on(step, message);
+        message.reason = message.origin > self->id && self->resigned ? REASON_YIELDS_AFTER_RESIGNING
+                                                                     : REASON_HIGHER_PRIORITY;
+        if (can_vote_in_time && !can_vote(step))
+            message.reason = REASON_VOTE_EXPIRING;
+        relay(step, message);
     }
 }
 
 /* Rule 3: decides whether to vote for the origin of a heartbeat.  A node votes again for the
  * node that it last voted for, unless the term is lower; for any other only if it is free and
- * the term is higher.  Returns the reason, of which WHY_NOT_FREE and WHY_LOW_TERM mean no. */
+ * the term is higher.  Returns the reason, of which REASON_VOTE_STILL_VALID and REASON_LOW_TERM
+ * mean no. */
 static enum reason decide_vote(const struct step_context *step, struct message message) {
-    const struct hard_state mine = step->self->hard_state;
-    const bool is_my_choice = message.origin == mine.voted;
+    const struct hard_state current = step->self->hard_state;
+    const bool is_same_candidate = message.origin == current.voted_for;
 
-    if (is_my_choice && message.term >= mine.term)
-        return WHY_VOTED;
-    if (is_free(step) && message.term > mine.term)
-        return WHY_FREE;
+    if (is_same_candidate && message.term >= current.term)
+        return REASON_VOTE_RENEWED;
+    if (can_vote(step) && message.term > current.term)
+        return REASON_NEW_VOTE;
     /* The real protocol refuses from here on; only a broken rule can still give the vote. */
-    if (broken(step, RULE_TERM_ORDER) && (is_my_choice || is_free(step)))
-        return WHY_ANY_TERM;
-    if (!is_free(step))
-        return WHY_NOT_FREE;
+    if (broken(step, RULE_TERM_ORDER) && (is_same_candidate || can_vote(step)))
+        return REASON_ANY_TERM;
+    if (!can_vote(step))
+        return REASON_VOTE_STILL_VALID;
 
-    const bool is_second = broken(step, RULE_VOTE_ONCE) && message.term == mine.term;
-    return is_second ? WHY_SECOND_VOTE : WHY_LOW_TERM;
+    const bool is_second = broken(step, RULE_VOTE_ONCE) && message.term == current.term;
+    return is_second ? REASON_SECOND_VOTE : REASON_LOW_TERM;
 }
 
 /* Votes for the origin of a heartbeat in its term: stores the vote, is bound by it for P, and
  * follows that node.  Whatever this node was trying to become itself is over. */
 static void vote_for(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
-    const struct hard_state vote = { .term = message.term, .voted = message.origin };
+    const struct hard_state vote = { .term = message.term, .voted_for = message.origin };
     /* Every vote is reported, but EFFECT_FOLLOW only if it is more than a renewal. */
-    const bool follows_already = self->follows && !is_free(step) &&
+    const bool follows_already = self->is_following && !can_vote(step) &&
                                  self->hard_state.term == vote.term &&
-                                 self->hard_state.voted == vote.voted;
+                                 self->hard_state.voted_for == vote.voted_for;
 
-    if (self->hard_state.term != vote.term || self->hard_state.voted != vote.voted) {
-        persist(step, vote.term, vote.voted);
+    if (self->hard_state.term != vote.term || self->hard_state.voted_for != vote.voted_for) {
+        persist(step, vote.term, vote.voted_for);
     }
 
     if (!broken(step, RULE_VOTE_TIMEOUT))
-        self->vote_until_us = vote_end(step);
-    become_follower(step, WHY_VOTED_FOR_ANOTHER);
+        self->vote_until_us = vote_expiry_us(step);
+    become_follower(step, REASON_VOTED_FOR_ANOTHER);
 
-    self->follows = true;
+    self->is_following = true;
     self->resigned = false;
-    self->pre_vote_us = TIME_PAST;
-    self->answers = SET_EMPTY;
+    self->last_pre_vote_us = TIME_PAST;
+    self->collected_votes = SET_EMPTY;
 
-    emit_vote(step, EFFECT_VOTE, message.why);
+    emit_vote(step, EFFECT_VOTE, message.reason);
     if (!follows_already)
-        emit_vote(step, EFFECT_FOLLOW, message.why);
+        emit_vote(step, EFFECT_FOLLOW, message.reason);
 }
 
 /* Rule 3: another node's heartbeat arrives.  Add our vote if we may, and pass it on along the
@@ -580,25 +586,25 @@ static void vote_for(const struct step_context *step, struct message message) {
 static void on_heartbeat(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     /* Without quorums there can be two leaders; the worse one yields. */
-    if (step->config->policy == QUORUM_NONE && message.origin < self->me) {
-        become_follower(step, WHY_BETTER_LEADER);
+    if (step->config->policy == QUORUM_NONE && message.origin < self->id) {
+        become_follower(step, REASON_BETTER_LEADER);
     }
 
-    message.why = decide_vote(step, message);
-    if (!reason_refuses(message.why)) {
+    message.reason = decide_vote(step, message);
+    if (!reason_rejects_vote(message.reason)) {
         vote_for(step, message);
-        message.votes = set_with(message.votes, self->me);
-    } else if ((is_free(step) || broken(step, RULE_HIGHER_TERM_WHEN_FREE)) &&
+        message.votes = set_with(message.votes, self->id);
+    } else if ((can_vote(step) || broken(step, RULE_HIGHER_TERM_WHEN_FREE)) &&
                !broken(step, RULE_HIGHER_TERM)) {
         /* Only our term is in the way: tell the origin which term would get our vote. */
-        const uint32_t need = term_after(self->hard_state.term);
-        if (message.need < need)
-            message.need = need;
+        const uint32_t needed_term = next_term(self->hard_state.term);
+        if (message.needed_term < needed_term)
+            message.needed_term = needed_term;
     } else if (message.direct) {
         return; /* nothing to answer */
     }
 
-    pass_on(step, message);
+    relay(step, message);
 }
 
 /* ---- giving up, and rule 9: handing over --------------------------------------- */
@@ -606,14 +612,14 @@ static void on_heartbeat(const struct step_context *step, struct message message
 /* Stops leading, or asking for votes.  The node's vote for itself protected its own lease,
  * which no heartbeat in flight can grant any more.  So it may vote for others at once, but it
  * starts a pre-vote no sooner than that vote would have ended. */
-static void give_up(const struct step_context *step, enum reason why) {
+static void step_down(const struct step_context *step, enum reason reason) {
     struct elect *self = step->self;
-    become_follower(step, why);
+    become_follower(step, reason);
     if (broken(step, RULE_RELEASE))
         return;
-    if (!is_free(step))
+    if (!can_vote(step))
         /* elect_pre_vote_deadline() adds E to this, which gives the end of the vote. */
-        self->pre_vote_us = self->vote_until_us - step->config->timers.pre_vote_interval_us;
+        self->last_pre_vote_us = self->vote_until_us - step->config->timers.pre_vote_interval_us;
 
     self->vote_until_us = step->now_us;
 }
@@ -626,11 +632,11 @@ static void on_resign(const struct step_context *step) {
         return;
 
     const struct message message = { .kind = MESSAGE_RESIGNATION,
-                                     .why = WHY_RESIGNED,
-                                     .origin = self->me,
+                                     .reason = REASON_RESIGNED,
+                                     .origin = self->id,
                                      .term = self->hard_state.term };
 
-    give_up(step, WHY_RESIGNED);
+    step_down(step, REASON_RESIGNED);
     self->resigned = !broken(step, RULE_RESIGNED_GOES_LAST);
     (void)forward(step, message); /* true only if there is no other node */
 }
@@ -638,35 +644,35 @@ static void on_resign(const struct step_context *step) {
 /* Rule 9: another node's resignation arrives.  It ends our vote for that node if we gave it in the
  * release's term or before, because that node's next term is higher (unless terms have
  * saturated).  A vote for a later term stays in force, however late the resignation arrives. */
-static void on_release(const struct step_context *step, struct message message) {
+static void on_resignation(const struct step_context *step, struct message message) {
     struct elect *self = step->self;
     const bool is_covered = self->hard_state.term <= message.term && message.term < UINT32_MAX;
-    message.why = WHY_NOT_ITS_LEADER;
-    if (!is_free(step) && self->hard_state.voted == message.origin &&
+    message.reason = REASON_NO_VOTE_TO_RELEASE;
+    if (!can_vote(step) && self->hard_state.voted_for == message.origin &&
         (is_covered || broken(step, RULE_RELEASE_TERM))) {
-        message.why = WHY_RELEASED;
+        message.reason = REASON_RELEASED;
         /* Dated back by one slot, so that the second best node starts its pre-vote at once. */
         self->vote_until_us = step->now_us - step->config->timers.stagger_us;
-        emit_vote(step, EFFECT_RELEASE, WHY_RELEASED);
+        emit_vote(step, EFFECT_RELEASE, REASON_RELEASED);
     }
 
-    pass_on(step, message);
+    relay(step, message);
 }
 
 /* ---- inputs ----------------------------------------------------------------- */
 
 /* Handles a message from another node: acknowledges the hop, and applies the rule for its kind. */
 static void on_message(const struct step_context *step, struct message message) {
-    const uint8_t me = step->self->me;
+    const uint8_t id = step->self->id;
     const uint8_t nodes = step->config->nodes;
 
     /* Every input is legal, so a malformed message is ignored. */
-    if (message.from >= nodes || message.from == me || message.origin >= nodes)
+    if (message.from >= nodes || message.from == id || message.origin >= nodes)
         return;
 
     switch (message.kind) {
     case MESSAGE_ACKNOWLEDGEMENT:
-        elect_answered(step->self, &step->config->timers, &message, step->now_us);
+        elect_handle_ack(step->self, &step->config->timers, &message, step->now_us);
         return;
     case MESSAGE_PRE_VOTE:
     case MESSAGE_HEARTBEAT:
@@ -681,44 +687,45 @@ static void on_message(const struct step_context *step, struct message message) 
         *emit(step) = (struct effect){ .kind = EFFECT_SEND,
                                        .to = message.from,
                                        .message = { .kind = MESSAGE_ACKNOWLEDGEMENT,
-                                                    .from = me,
+                                                    .from = id,
                                                     .origin = message.origin,
                                                     .hop = message.hop,
-                                                    .tried_us = message.tried_us } };
+                                                    .hop_sent_us = message.hop_sent_us } };
     }
 
-    if (message.origin == me)
+    if (message.origin == id)
         on_own_message(step, message);
     else if (message.kind == MESSAGE_PRE_VOTE)
         on_pre_vote(step, message);
     else if (message.kind == MESSAGE_HEARTBEAT)
         on_heartbeat(step, message);
     else
-        on_release(step, message);
+        on_resignation(step, message);
 }
 
 /* Rule 7, the timeout: if a hop was not acknowledged in time, skip the silent node and try the
- * one after it.  One step handles one such hop, the first in the order of waiting_precedes(). */
+ * one after it.  One step handles one such hop, the first in the order of pending_hop_precedes().
+ */
 static void on_time(const struct step_context *step) {
     struct elect *self = step->self;
-    int at = -1;
-    for (int i = 0; i < self->waiting_count; i++) {
-        if (step->now_us < self->waiting[i].deadline_us)
+    int index = -1;
+    for (int i = 0; i < self->pending_hop_count; i++) {
+        if (step->now_us < self->pending_hops[i].deadline_us)
             continue;
-        if (at < 0 || waiting_precedes(&self->waiting[i], &self->waiting[at]))
-            at = i;
+        if (index < 0 || pending_hop_precedes(&self->pending_hops[i], &self->pending_hops[index]))
+            index = i;
     }
 
-    if (at < 0)
+    if (index < 0)
         return;
 
-    struct waiting missed = self->waiting[at];
-    waiting_remove(self, at);
+    struct pending_hop missed = self->pending_hops[index];
+    remove_pending_hop(self, index);
     *emit(step) =
         (struct effect){ .kind = EFFECT_SKIP, .to = missed.to, .message = missed.message };
 
-    missed.message.why = WHY_SILENCE;
-    if (pass(step, missed.message, missed.to))
+    missed.message.reason = REASON_HOP_TIMEOUT;
+    if (send_to_next(step, missed.message, missed.to))
         on_own_message(step, missed.message);
 }
 
@@ -728,11 +735,11 @@ static void on_time(const struct step_context *step) {
  * L. */
 static void rule_6_step_down(const struct step_context *step) {
     const struct elect *self = step->self;
-    if (self->role == ROLE_LEADER && step->now_us >= self->lease_us) {
-        give_up(step, WHY_LEASE_ENDED);
+    if (self->role == ROLE_LEADER && step->now_us >= self->lease_until_us) {
+        step_down(step, REASON_LEASE_EXPIRED);
     } else if (self->role == ROLE_CANDIDATE && !broken(step, RULE_CANDIDATE_TIMEOUT) &&
                step->now_us >= self->candidate_since_us + step->config->timers.lease_us) {
-        give_up(step, WHY_NEVER_LED);
+        step_down(step, REASON_CANDIDATE_TIMEOUT);
     }
 }
 
@@ -740,29 +747,29 @@ static void rule_6_step_down(const struct step_context *step) {
  * heartbeat that asks for the votes of the others. */
 static void rule_5_heartbeat(const struct step_context *step) {
     struct elect *self = step->self;
-    if (self->role == ROLE_FOLLOWER || step->now_us < self->heartbeat_us)
+    if (self->role == ROLE_FOLLOWER || step->now_us < self->next_heartbeat_us)
         return;
 
-    self->heartbeat_us = step->now_us + step->config->timers.heartbeat_us;
+    self->next_heartbeat_us = step->now_us + step->config->timers.heartbeat_us;
     if (!broken(step, RULE_OWN_VOTE_TIMEOUT))
-        self->vote_until_us = vote_end(step);
-    emit_vote(step, EFFECT_VOTE, WHY_HEARTBEAT);
+        self->vote_until_us = vote_expiry_us(step);
+    emit_vote(step, EFFECT_VOTE, REASON_HEARTBEAT);
 
     const struct message message = { .kind = MESSAGE_HEARTBEAT,
-                                     .why = WHY_HEARTBEAT,
-                                     .from = self->me,
-                                     .origin = self->me,
-                                     .votes = set_of(self->me),
+                                     .reason = REASON_HEARTBEAT,
+                                     .from = self->id,
+                                     .origin = self->id,
+                                     .votes = set_of(self->id),
                                      .term = self->hard_state.term,
                                      .sent_us = step->now_us };
 
-    /* `answers` is still set if our last message did not get round the ring with a quorum.  Then
-     * ask directly, and try the ring as well only once all nodes have answered. */
-    const bool directly = may_ask_directly(step->config) && !set_is_empty(self->answers);
-    const bool on_ring = !directly || all_have_answered(step);
-    self->answers = set_of(self->me);
-    if (directly)
-        ask_directly(step, message);
+    /* `collected_votes` is still set if our last message did not get round the ring with a quorum.
+     * Then ask directly, and try the ring as well only once all nodes have answered. */
+    const bool use_broadcast = can_broadcast(step->config) && !set_is_empty(self->collected_votes);
+    const bool on_ring = !use_broadcast || all_have_voted(step);
+    self->collected_votes = set_of(self->id);
+    if (use_broadcast)
+        broadcast(step, message);
 
     /* If nothing went on the ring, count our own vote now: it may be a quorum by itself. */
     if (!on_ring || forward(step, message))
@@ -772,9 +779,9 @@ static void rule_5_heartbeat(const struct step_context *step) {
 int64_t elect_pre_vote_deadline(const struct elect *self, const struct elect_config *config) {
     const struct timers *timers = &config->timers;
     int64_t deadline_us = self->vote_until_us;
-    if (self->pre_vote_us != TIME_PAST &&
-        self->pre_vote_us + timers->pre_vote_interval_us > deadline_us) {
-        deadline_us = self->pre_vote_us + timers->pre_vote_interval_us;
+    if (self->last_pre_vote_us != TIME_PAST &&
+        self->last_pre_vote_us + timers->pre_vote_interval_us > deadline_us) {
+        deadline_us = self->last_pre_vote_us + timers->pre_vote_interval_us;
     }
 
     return deadline_us + slot_us(self, config);
@@ -787,23 +794,23 @@ static void rule_1_pre_vote(const struct step_context *step) {
     if (self->role != ROLE_FOLLOWER || step->now_us < elect_pre_vote_deadline(self, step->config))
         return;
 
-    const bool directly = is_retry(self, step->config);
-    self->pre_vote_us = step->now_us;
-    self->answers = set_of(self->me);
-    self->follows = false;
+    const bool use_broadcast = is_retry(self, step->config);
+    self->last_pre_vote_us = step->now_us;
+    self->collected_votes = set_of(self->id);
+    self->is_following = false;
     self->resigned = false;
 
-    const enum reason why = directly ? WHY_RETRY : WHY_TURN;
+    const enum reason reason = use_broadcast ? REASON_RETRY : REASON_PRE_VOTE_DUE;
     *emit(step) =
-        (struct effect){ .kind = EFFECT_PRE_VOTE, .why = why, .term = self->hard_state.term };
+        (struct effect){ .kind = EFFECT_PRE_VOTE, .reason = reason, .term = self->hard_state.term };
 
     const struct message message = { .kind = MESSAGE_PRE_VOTE,
-                                     .why = why,
-                                     .from = self->me,
-                                     .origin = self->me,
-                                     .votes = set_of(self->me) };
-    if (directly)
-        ask_directly(step, message);
+                                     .reason = reason,
+                                     .from = self->id,
+                                     .origin = self->id,
+                                     .votes = set_of(self->id) };
+    if (use_broadcast)
+        broadcast(step, message);
     else if (!forward(step, message))
         return;
 
@@ -814,32 +821,33 @@ static void rule_1_pre_vote(const struct step_context *step) {
 
 /* ---- the step ------------------------------------------------------------------ */
 
-void elect_start(struct elect *self, const struct elect_config *config, uint8_t me,
+void elect_start(struct elect *self, const struct elect_config *config, uint8_t id,
                  struct hard_state hard_state, uint32_t hop_start, int64_t now_us,
                  struct effects *out) {
-    REQUIRE(me < config->nodes);
+    REQUIRE(id < config->nodes);
 
     out->count = 0;
-    const bool lost = rule_broken(config->broken, RULE_STABLE_STORAGE);
+    const bool storage_lost = rule_is_broken(config->broken, RULE_STABLE_STORAGE);
 
     /* A node that has ever voted must keep a vote that it may have given just before the
      * crash. */
-    const bool bound =
-        hard_state.voted != NODE_NONE && !rule_broken(config->broken, RULE_WAIT_AFTER_REVIVE);
+    const bool must_wait = hard_state.voted_for != NODE_NONE &&
+                           !rule_is_broken(config->broken, RULE_WAIT_AFTER_REVIVE);
     *self = (struct elect){
-        .me = me,
+        .id = id,
         .role = ROLE_FOLLOWER,
-        .hard_state = lost ? (struct hard_state){ .term = 0, .voted = NODE_NONE } : hard_state,
-        .vote_until_us = bound ? now_us + config->timers.vote_timeout_us : now_us,
-        .lease_us = TIME_PAST,
-        .pre_vote_us = TIME_PAST,
+        .hard_state =
+            storage_lost ? (struct hard_state){ .term = 0, .voted_for = NODE_NONE } : hard_state,
+        .vote_until_us = must_wait ? now_us + config->timers.vote_timeout_us : now_us,
+        .lease_until_us = TIME_PAST,
+        .last_pre_vote_us = TIME_PAST,
         .candidate_since_us = TIME_PAST,
-        .heartbeat_us = TIME_PAST,
+        .next_heartbeat_us = TIME_PAST,
         /* The caller chooses where hop numbers go on, so that an acknowledgement from before a
          * crash matches no new hop. */
-        .hop = hop_start,
+        .last_hop = hop_start,
     };
-    if (!lost)
+    if (!storage_lost)
         return;
 
     /* Only with stable storage broken on purpose: the stored term and vote are erased, too. */
@@ -884,11 +892,12 @@ int64_t elect_role_deadline(const struct elect *self, const struct elect_config 
     case ROLE_FOLLOWER:
         return elect_pre_vote_deadline(self, config);
     case ROLE_LEADER:
-        return time_min(self->heartbeat_us, self->lease_us);
+        return time_min(self->next_heartbeat_us, self->lease_until_us);
     case ROLE_CANDIDATE:
-        if (rule_broken(config->broken, RULE_CANDIDATE_TIMEOUT))
-            return self->heartbeat_us;
-        return time_min(self->heartbeat_us, self->candidate_since_us + config->timers.lease_us);
+        if (rule_is_broken(config->broken, RULE_CANDIDATE_TIMEOUT))
+            return self->next_heartbeat_us;
+        return time_min(self->next_heartbeat_us,
+                        self->candidate_since_us + config->timers.lease_us);
     case ROLE_COUNT:
         break;
     }
@@ -898,32 +907,32 @@ int64_t elect_role_deadline(const struct elect *self, const struct elect_config 
 
 int64_t elect_deadline(const struct elect *self, const struct elect_config *config) {
     int64_t deadline_us = elect_role_deadline(self, config);
-    for (int i = 0; i < self->waiting_count; i++) {
-        deadline_us = time_min(self->waiting[i].deadline_us, deadline_us);
+    for (int i = 0; i < self->pending_hop_count; i++) {
+        deadline_us = time_min(self->pending_hops[i].deadline_us, deadline_us);
     }
     return deadline_us;
 }
 
-void elect_check(const struct elect *self, const struct elect_config *config) {
-    ENSURE(self->me < config->nodes && self->waiting_count <= WAITING_MAX);
+void elect_check_invariants(const struct elect *self, const struct elect_config *config) {
+    ENSURE(self->id < config->nodes && self->pending_hop_count <= PENDING_HOPS_MAX);
 
     const bool leading = self->role != ROLE_FOLLOWER;
-    ENSURE(leading == (self->heartbeat_us != TIME_PAST));
+    ENSURE(leading == (self->next_heartbeat_us != TIME_PAST));
     ENSURE(leading == (self->candidate_since_us != TIME_PAST));
-    ENSURE((self->role == ROLE_LEADER) == (self->lease_us != TIME_PAST));
-    ENSURE(!leading || self->hard_state.voted == self->me);
-    ENSURE(set_is_empty(self->answers) || set_has(self->answers, self->me));
-    ENSURE(!leading || !self->follows);
-    ENSURE(!self->resigned || (!leading && !self->follows));
+    ENSURE((self->role == ROLE_LEADER) == (self->lease_until_us != TIME_PAST));
+    ENSURE(!leading || self->hard_state.voted_for == self->id);
+    ENSURE(set_is_empty(self->collected_votes) || set_has(self->collected_votes, self->id));
+    ENSURE(!leading || !self->is_following);
+    ENSURE(!self->resigned || (!leading && !self->is_following));
     if (self->role == ROLE_LEADER)
         ENSURE(self->lease_term <= self->hard_state.term);
 
     /* --set unsafe may make votes shorter than leases. */
-    ENSURE(self->lease_us <= self->vote_until_us || config->broken.bits != 0 ||
-           !timers_hold(&config->timers, INEQUALITY_VOTE_COVERS_LEASE));
+    ENSURE(self->lease_until_us <= self->vote_until_us || config->broken.bits != 0 ||
+           !timers_satisfy(&config->timers, INEQUALITY_VOTE_COVERS_LEASE));
 }
 
-void elect_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes) {
+void elect_set_ring(struct elect_config *config, const uint8_t *order, uint8_t nodes) {
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
 
     struct node_set seen = SET_EMPTY;

@@ -11,7 +11,7 @@ void leader_write_init(struct write_schedule *self) {
 
 bool leader_write_step(struct write_schedule *self, const struct elect_config *config,
                        const struct elect *elect, int64_t now_us, struct leader_write *out) {
-    if (!elect_leads(elect, now_us) || now_us < self->next_us)
+    if (!elect_is_leader(elect, now_us) || now_us < self->next_us)
         return false;
 
     if (elect->lease_term != self->term) {
@@ -21,21 +21,21 @@ bool leader_write_step(struct write_schedule *self, const struct elect_config *c
 
     self->count++;
     self->next_us = now_us + config->timers.leader_write_us;
-    *out = (struct leader_write){ .node = elect->me, .term = self->term, .count = self->count };
+    *out = (struct leader_write){ .node = elect->id, .term = self->term, .count = self->count };
     return true;
 }
 
 int64_t leader_write_deadline(const struct write_schedule *self, const struct elect *elect,
                               int64_t now_us) {
-    if (!elect_leads(elect, now_us))
+    if (!elect_is_leader(elect, now_us))
         return TIME_NEVER;
     return self->next_us;
 }
 
 bool fence_accepts(struct fence *self, uint32_t term) {
-    if (term < self->highest)
+    if (term < self->highest_token)
         return false;
 
-    self->highest = term;
+    self->highest_token = term;
     return true;
 }

@@ -13,39 +13,39 @@
 #include "core/election/rules.h"
 #include "core/election/timers.h"
 
-void active_init(struct active *self, uint8_t nodes, const struct timers *timers,
-                 struct rule_set broken) {
-    const bool hold = !rule_broken(broken, RULE_MEMBERSHIP_DELAY);
-    *self = (struct active){
+void membership_init(struct membership_manager *self, uint8_t nodes, const struct timers *timers,
+                     struct rule_set broken) {
+    const bool use_delays = !rule_is_broken(broken, RULE_MEMBERSHIP_DELAY);
+    *self = (struct membership_manager){
         .nodes = nodes,
         .members = set_all(nodes),
         .version = 1,
         .changed_us = TIME_PAST,
-        .delay_us = hold ? timers_membership_delay_us(timers) : 0,
-        .join_us = hold ? timers_join_us(timers) : 0,
+        .change_delay_us = use_delays ? timers_membership_delay_us(timers) : 0,
+        .join_delay_us = use_delays ? timers_join_delay_us(timers) : 0,
     };
 }
 
-/* Takes the change at index `at` out of the queue, and zeroes the entry that becomes free. */
-static void pending_remove(struct active *self, int at) {
-    for (int i = at; i + 1 < self->pending_count; i++)
+/* Takes the change at index `index` out of the queue, and zeroes the entry that becomes free. */
+static void pending_remove(struct membership_manager *self, int index) {
+    for (int i = index; i + 1 < self->pending_count; i++)
         self->pending[i] = self->pending[i + 1];
     self->pending_count--;
-    self->pending[self->pending_count] = (struct active_change){ 0 };
+    self->pending[self->pending_count] = (struct membership_change){ 0 };
 }
 
 /* Queues a change, unless it is queued already or would change nothing.  If the opposite change
  * for that node is still queued, the two cancel each other. */
-static void request(struct active *self, struct active_change change) {
+static void queue_change(struct membership_manager *self, struct membership_change change) {
     for (int i = 0; i < self->pending_count; i++) {
         if (self->pending[i].node != change.node)
             continue;
-        if (self->pending[i].join != change.join)
+        if (self->pending[i].is_join != change.is_join)
             pending_remove(self, i);
         return;
     }
 
-    if (set_has(self->members, change.node) == change.join)
+    if (set_has(self->members, change.node) == change.is_join)
         return;
 
     /* The loop above keeps the queue at one change for each node. */
@@ -53,30 +53,31 @@ static void request(struct active *self, struct active_change change) {
     self->pending[self->pending_count++] = change;
 }
 
-void active_killed(struct active *self, uint8_t node, int64_t now_us) {
-    request(self, (struct active_change){ node, .join = false, .ready_us = now_us });
+void membership_on_kill(struct membership_manager *self, uint8_t node, int64_t now_us) {
+    queue_change(self, (struct membership_change){ node, .is_join = false, .ready_us = now_us });
 }
 
-void active_revived(struct active *self, uint8_t node, int64_t now_us) {
-    request(self, (struct active_change){ node, .join = true, .ready_us = now_us + self->join_us });
+void membership_on_revive(struct membership_manager *self, uint8_t node, int64_t now_us) {
+    queue_change(self, (struct membership_change){ node, .is_join = true,
+                                                   .ready_us = now_us + self->join_delay_us });
 }
 
 /* Returns the earliest time for the next change; the first one need not wait. */
-static int64_t delay_end(const struct active *self) {
-    return self->changed_us == TIME_PAST ? TIME_PAST : self->changed_us + self->delay_us;
+static int64_t earliest_change_us(const struct membership_manager *self) {
+    return self->changed_us == TIME_PAST ? TIME_PAST : self->changed_us + self->change_delay_us;
 }
 
-bool active_advance(struct active *self, int64_t now_us) {
-    if (now_us < delay_end(self))
+bool membership_advance(struct membership_manager *self, int64_t now_us) {
+    if (now_us < earliest_change_us(self))
         return false;
 
     for (int i = 0; i < self->pending_count; i++) {
-        const struct active_change change = self->pending[i];
+        const struct membership_change change = self->pending[i];
         if (now_us < change.ready_us)
             continue;
 
-        self->members = change.join ? set_with(self->members, change.node)
-                                    : set_without(self->members, change.node);
+        self->members = change.is_join ? set_with(self->members, change.node)
+                                       : set_without(self->members, change.node);
         self->version++;
         self->changed_us = now_us;
         pending_remove(self, i);
@@ -86,40 +87,41 @@ bool active_advance(struct active *self, int64_t now_us) {
     return false;
 }
 
-void active_granted(struct active *self, uint32_t term) {
-    if (term > self->granted)
-        self->granted = term;
+void membership_record_grant(struct membership_manager *self, uint32_t term) {
+    if (term > self->granted_term)
+        self->granted_term = term;
 }
 
-int64_t active_next_us(const struct active *self) {
+int64_t membership_next_change_us(const struct membership_manager *self) {
     int64_t ready_us = TIME_NEVER;
     for (int i = 0; i < self->pending_count; i++)
         ready_us = time_min(ready_us, self->pending[i].ready_us);
-    return time_max(ready_us, delay_end(self));
+    return time_max(ready_us, earliest_change_us(self));
 }
 
-/* Returns the nodes that wait to join or, if `join` is false, to leave. */
-static struct node_set pending_set(const struct active *self, bool join) {
+/* Returns the nodes that wait to join or, if `is_join` is false, to leave. */
+static struct node_set pending_set(const struct membership_manager *self, bool is_join) {
     struct node_set set = SET_EMPTY;
     for (int i = 0; i < self->pending_count; i++) {
-        if (self->pending[i].join == join)
+        if (self->pending[i].is_join == is_join)
             set = set_with(set, self->pending[i].node);
     }
     return set;
 }
 
-struct node_set active_joining(const struct active *self) {
+struct node_set membership_joining(const struct membership_manager *self) {
     return pending_set(self, true);
 }
 
-struct node_set active_leaving(const struct active *self) {
+struct node_set membership_leaving(const struct membership_manager *self) {
     return pending_set(self, false);
 }
 
-struct membership active_membership(const struct active *self) {
+struct membership membership_snapshot(const struct membership_manager *self) {
     return (struct membership){
         .members = self->members,
-        .absent = set_minus(set_minus(set_all(self->nodes), self->members), active_joining(self)),
-        .granted = self->granted,
+        .absent =
+            set_minus(set_minus(set_all(self->nodes), self->members), membership_joining(self)),
+        .granted_term = self->granted_term,
     };
 }

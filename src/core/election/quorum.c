@@ -4,7 +4,7 @@
 #include "core/base/node.h"
 
 #define X(symbol, name, help) { name, help },
-const struct quorum_row quorum_table[QUORUM_COUNT] = { QUORUM_POLICIES(X) };
+const struct quorum_policy_info quorum_table[QUORUM_COUNT] = { QUORUM_POLICIES(X) };
 #undef X
 
 /* Returns the nodes whose votes count under this policy. */
@@ -12,24 +12,24 @@ static struct node_set voters(enum quorum_policy policy, uint8_t nodes, struct n
     return policy == QUORUM_ACTIVE ? members : set_all(nodes);
 }
 
-static bool is_majority_of(struct node_set entitled, struct node_set votes) {
-    return 2 * set_count(set_and(votes, entitled)) > set_count(entitled);
+static bool is_majority_of(struct node_set eligible, struct node_set votes) {
+    return 2 * set_count(set_intersect(votes, eligible)) > set_count(eligible);
 }
 
-bool quorum_holds(enum quorum_policy policy, uint8_t nodes, struct node_set members,
-                  struct node_set votes) {
+bool quorum_reached(enum quorum_policy policy, uint8_t nodes, struct node_set members,
+                    struct node_set votes) {
     if (policy == QUORUM_NONE)
         return true;
 
     return is_majority_of(voters(policy, nodes, members), votes);
 }
 
-/* Searches for a majority of `entitled` in which all nodes reach each other.  The `chosen` nodes
+/* Searches for a majority of `eligible` in which all nodes reach each other.  The `chosen` nodes
  * do so already, and each of `others` is connected with all of them; blocked[i] is whom node i
  * does not reach.  It tries with and without the first of `others`. */
-static bool can_become_quorum(struct node_set entitled, const struct node_set blocked[],
+static bool can_become_quorum(struct node_set eligible, const struct node_set blocked[],
                               struct node_set chosen, struct node_set others) {
-    if (!is_majority_of(entitled, set_or(chosen, others)))
+    if (!is_majority_of(eligible, set_union(chosen, others)))
         return false;
     if (set_is_empty(others))
         return true;
@@ -44,15 +44,15 @@ static bool can_become_quorum(struct node_set entitled, const struct node_set bl
             mutual = set_without(mutual, other);
     }
 
-    return can_become_quorum(entitled, blocked, set_with(chosen, first), mutual) ||
-           can_become_quorum(entitled, blocked, chosen, rest);
+    return can_become_quorum(eligible, blocked, set_with(chosen, first), mutual) ||
+           can_become_quorum(eligible, blocked, chosen, rest);
 }
 
 bool quorum_is_connected(enum quorum_policy policy, uint8_t nodes, struct node_set members,
-                         struct node_set awake, const struct node_set blocked[]) {
+                         struct node_set running, const struct node_set blocked[]) {
     if (policy == QUORUM_NONE)
-        return !set_is_empty(awake);
-    return can_become_quorum(voters(policy, nodes, members), blocked, SET_EMPTY, awake);
+        return !set_is_empty(running);
+    return can_become_quorum(voters(policy, nodes, members), blocked, SET_EMPTY, running);
 }
 
 uint8_t quorum_size(enum quorum_policy policy, uint8_t nodes, struct node_set members) {

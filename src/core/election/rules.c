@@ -4,7 +4,7 @@
 #include "core/base/text.h"
 
 #define X(symbol, number, name, change, symptom) { number, name, change, symptom },
-const struct rule_row rule_table[RULE_COUNT] = { RULES(X) };
+const struct rule_info rule_table[RULE_COUNT] = { RULES(X) };
 #undef X
 
 enum rule rule_by_name(const char *name) {

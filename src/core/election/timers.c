@@ -13,14 +13,16 @@ static int64_t scale_up(int64_t value, int64_t num, int64_t den) {
     return value / den * num + (value % den * num + den - 1) / den;
 }
 
-struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const struct timers *wanted) {
+struct timers timers_derive(uint8_t nodes, enum quorum_policy policy,
+                            const struct timers *requested) {
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
-    REQUIRE(wanted->drift_ppm >= 0 && wanted->drift_ppm <= DRIFT_PPM_MAX);
-#define X(symbol, field, word, help) REQUIRE(wanted->field >= 0 && wanted->field <= TIMER_MAX_US);
+    REQUIRE(requested->drift_ppm >= 0 && requested->drift_ppm <= DRIFT_PPM_MAX);
+#define X(symbol, field, name, help)                                                               \
+    REQUIRE(requested->field >= 0 && requested->field <= TIMER_MAX_US);
     TIMERS(X)
 #undef X
-    const int64_t rho = wanted->drift_ppm;
-    struct timers timers = *wanted;
+    const int64_t rho = requested->drift_ppm;
+    struct timers timers = *requested;
 
     /* A hop's timeout covers the way there and back, with a margin and a floor for a busy
      * machine. */
@@ -51,7 +53,7 @@ struct timers timers_derive(uint8_t nodes, enum quorum_policy policy, const stru
     return timers;
 }
 
-bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
+bool timers_satisfy(const struct timers *self, enum timer_inequality inequality) {
     const int64_t rho = self->drift_ppm;
     switch (inequality) {
     case INEQUALITY_VOTE_COVERS_LEASE:
@@ -72,14 +74,14 @@ bool timers_hold(const struct timers *self, enum timer_inequality inequality) {
     UNREACHABLE();
 }
 
-enum timer_inequality timers_broken(const struct timers *self) {
+enum timer_inequality timers_first_violation(const struct timers *self) {
     unsigned i = 0;
-    while (i < INEQUALITY_COUNT && timers_hold(self, (enum timer_inequality)i))
+    while (i < INEQUALITY_COUNT && timers_satisfy(self, (enum timer_inequality)i))
         i++;
     return (enum timer_inequality)i;
 }
 
-bool timers_outlast_a_loss(const struct timers *self) {
+bool timers_tolerate_lost_heartbeat(const struct timers *self) {
     return self->lease_us >= 2 * self->heartbeat_us + self->ring_us;
 }
 
@@ -87,7 +89,7 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
     if (duration.unit == DURATION_US)
         return duration.amount;
 
-    const int64_t of[DURATION_UNIT_COUNT] = {
+    const int64_t unit_us[DURATION_UNIT_COUNT] = {
         [DURATION_HOP] = self->hop_us,
         [DURATION_HOP_TIMEOUT] = self->hop_timeout_us,
         [DURATION_HEARTBEAT] = self->heartbeat_us,
@@ -99,15 +101,15 @@ int64_t timers_duration_us(const struct timers *self, struct duration duration) 
     /* The amount may be at most a thousand times the timer. */
     REQUIRE(duration.unit < DURATION_UNIT_COUNT && duration.amount <= 1000 * 1000);
 
-    const int64_t us = of[duration.unit];
+    const int64_t us = unit_us[duration.unit];
     /* In two parts, so that no product overflows. */
     return us / 1000 * duration.amount + us % 1000 * duration.amount / 1000;
 }
 
 void timers_explain(const struct timers *self, enum timer_inequality inequality, int64_t tick_us,
                     struct text *out) {
-#define X(symbol, formula, words) words,
-    static const char *const demands[] = { TIMER_INEQUALITIES(X) };
+#define X(symbol, formula, description) description,
+    static const char *const descriptions[] = { TIMER_INEQUALITIES(X) };
 #undef X
     /* The timers to show for each inequality, in the order of the enum.  A NULL name ends a row. */
     const struct timer_value {
@@ -123,7 +125,7 @@ void timers_explain(const struct timers *self, enum timer_inequality inequality,
         { { "heartbeat", self->heartbeat_us }, { "round", self->ring_us } },
     };
 
-    text_addf(out, "%s:", demands[inequality]);
+    text_addf(out, "%s:", descriptions[inequality]);
     for (const struct timer_value *value = shown[inequality]; value->name != NULL; value++) {
         text_addf(out, "%s %s ", value > shown[inequality] ? "," : "", value->name);
         if (tick_us == 0) {
@@ -146,7 +148,7 @@ int64_t timers_recovery_us(const struct timers *self) {
     return self->lease_us + self->vote_timeout_us + time_max(elect_again_us, raise_term_us);
 }
 
-int64_t timers_half_connected_recovery_us(const struct timers *self) {
+int64_t timers_partial_partition_recovery_us(const struct timers *self) {
     return timers_recovery_us(self) + self->lease_us + self->vote_timeout_us;
 }
 
@@ -154,11 +156,11 @@ int64_t timers_crash_recovery_us(const struct timers *self) {
     return self->vote_timeout_us + self->pre_vote_interval_us + 3 * self->ring_us;
 }
 
-int64_t timers_hand_over_us(const struct timers *self) {
+int64_t timers_handover_us(const struct timers *self) {
     return 3 * self->ring_us;
 }
 
-int64_t timers_join_us(const struct timers *self) {
+int64_t timers_join_delay_us(const struct timers *self) {
     return self->vote_timeout_us + self->heartbeat_us + self->ring_us;
 }
 

@@ -22,9 +22,9 @@ void make_event(struct event *out, int64_t t_us, enum event_kind kind, uint8_t n
 
 void make_event_start(struct event *out, int64_t t_us, const struct elect *elect,
                       const struct node_clock *clock, enum start_kind kind) {
-    make_event(out, t_us, EVENT_START, elect->me);
+    make_event(out, t_us, EVENT_START, elect->id);
     out->term = elect->hard_state.term;
-    out->voted_for = elect->hard_state.voted;
+    out->voted_for = elect->hard_state.voted_for;
     out->vote_until_us = node_clock_cluster(clock, elect->vote_until_us);
     out->revived = kind == START_REVIVED;
 }
@@ -34,12 +34,13 @@ void make_event_command(struct event *out, int64_t t_us, const struct command *c
     out->command = *command;
 }
 
-void make_event_membership(struct event *out, int64_t t_us, const struct active *active) {
+void make_event_membership(struct event *out, int64_t t_us,
+                           const struct membership_manager *membership) {
     make_event(out, t_us, EVENT_MEMBERSHIP, NODE_NONE);
-    out->membership_version = active->version;
-    out->members = active->members;
-    out->joining = active_joining(active);
-    out->leaving = active_leaving(active);
+    out->membership_version = membership->version;
+    out->members = membership->members;
+    out->joining = membership_joining(membership);
+    out->leaving = membership_leaving(membership);
 }
 
 /* Starts an event of `node` with the fields that SEND, DELIVER and DROP share. */
@@ -58,8 +59,8 @@ static void make_message_event(struct event *out, int64_t t_us, enum event_kind 
 void make_event_send(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, const struct node_clock *origin) {
     make_message_event(out, t_us, EVENT_SEND, message->from, message, envelope);
-    out->why = message->why;
-    out->need = message->need;
+    out->reason = message->reason;
+    out->needed_term = message->needed_term;
     out->hop = message->hop;
     out->votes = message->votes;
     if (message->kind == MESSAGE_HEARTBEAT)
@@ -74,7 +75,7 @@ void make_event_deliver(struct event *out, int64_t t_us, const struct message *m
 void make_event_drop(struct event *out, int64_t t_us, const struct message *message,
                      struct envelope envelope, uint8_t node, enum drop_reason reason) {
     make_message_event(out, t_us, EVENT_DROP, node, message, envelope);
-    out->reason = reason;
+    out->drop_reason = reason;
 }
 
 void make_event_leader_write(struct event *out, int64_t t_us, const struct leader_write *write) {
@@ -103,12 +104,12 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
         return false;
 
     if (effect->kind == EFFECT_DROP) {
-        make_event_drop(out, t_us, &effect->message, envelope, node, effect->reason);
+        make_event_drop(out, t_us, &effect->message, envelope, node, effect->drop_reason);
         return true;
     }
 
     make_event(out, t_us, kinds[effect->kind], node);
-    out->why = effect->why;
+    out->reason = effect->reason;
     out->term = effect->term;
     if (effect->kind == EFFECT_ROLE || effect->kind == EFFECT_LEASE)
         out->membership_version = version;
@@ -116,7 +117,7 @@ bool make_event_effect(struct event *out, int64_t t_us, const struct effect *eff
      * candidate or leader to whom its vote is, or was, given. */
     if (effect->kind == EFFECT_VOTE || effect->kind == EFFECT_FOLLOW ||
         effect->kind == EFFECT_RELEASE) {
-        out->leader = effect->hard_state.voted;
+        out->leader = effect->hard_state.voted_for;
     }
 
     if (effect->kind == EFFECT_VOTE)

@@ -22,42 +22,42 @@
 #include "core/trace/event.h"
 
 /* The nodes' clocks start far apart, so that a time taken from the wrong clock shows at once. */
-#define CLOCK_APART_US INT64_C(7000003)
+#define CLOCK_SPACING_US INT64_C(7000003)
 /* A reordered message is held back by up to this many hop delays. */
 enum { REORDER_HOPS_MAX = 4 };
 
-void ring_init(struct ring *self, const struct elect_config *config) {
+void network_init(struct network *self, const struct elect_config *config) {
     REQUIRE(config->nodes >= NODES_MIN && config->nodes <= NODES_MAX);
 
     memset(self, 0, sizeof *self);
     self->config = *config;
-    self->kind = &elect_nodes;
-    active_init(&self->active, config->nodes, &config->timers, config->broken);
+    self->kind = &elect_node_kind;
+    membership_init(&self->membership, config->nodes, &config->timers, config->broken);
     cuts_init(&self->cuts, config->nodes);
 
     for (uint8_t i = 0; i < config->nodes; i++) {
-        self->node[i].hard_state.voted = NODE_NONE;
-        self->node[i].clock.local_us = (i + 1) * CLOCK_APART_US;
+        self->node[i].hard_state.voted_for = NODE_NONE;
+        self->node[i].clock.local_us = (i + 1) * CLOCK_SPACING_US;
     }
 }
 
-void ring_emit(struct ring *self, const struct event *event) {
+void network_emit(struct network *self, const struct event *event) {
     self->events++;
     if (self->sink != NULL)
         self->sink->put(self->sink, event);
 }
 
-void ring_emit_node(struct ring *self, enum event_kind kind, uint8_t node) {
+void network_emit_node(struct network *self, enum event_kind kind, uint8_t node) {
     struct event event;
     make_event(&event, self->now_us, kind, node);
-    ring_emit(self, &event);
+    network_emit(self, &event);
 }
 
 /* ---- messages ----------------------------------------------------------------------- */
 
 /* Emits the event of a frame that has a body.  The event gets the body's type and, for SEND,
  * its size and how it begins.  A body that is marked as unreported causes no event. */
-static void emit_with_body(struct ring *self, struct event *event, const struct body *body) {
+static void emit_with_body(struct network *self, struct event *event, const struct body *body) {
     if (body->unreported)
         return;
 
@@ -66,7 +66,7 @@ static void emit_with_body(struct ring *self, struct event *event, const struct 
     event->routine = body->routine;
 
     if (event->kind == EVENT_SEND) {
-        struct text text = text_in(event->body, EVENT_BODY_BYTES + 1);
+        struct text text = text_init(event->body, EVENT_BODY_BYTES + 1);
         event->packets = body->packets;
         event->bytes = body->bytes;
         if (body->detail != NULL)
@@ -75,19 +75,19 @@ static void emit_with_body(struct ring *self, struct event *event, const struct 
             text_add_n(&text, body->json, body->length);
     }
 
-    ring_emit(self, event);
+    network_emit(self, event);
 }
 
 /* The frames of the built-in election have no body. */
-static inline void emit_frame(struct ring *self, struct event *event, const struct body *body) {
+static inline void emit_frame(struct network *self, struct event *event, const struct body *body) {
     if (body == NULL)
-        ring_emit(self, event);
+        network_emit(self, event);
     else
         emit_with_body(self, event, body);
 }
 
-void ring_drop(struct ring *self, const struct frame *frame, uint8_t node,
-               enum drop_reason reason) {
+void network_drop(struct network *self, const struct frame *frame, uint8_t node,
+                  enum drop_reason reason) {
     const struct envelope envelope = { frame->id, frame->to };
     struct event event;
     make_event_drop(&event, self->now_us, &frame->message, envelope, node, reason);
@@ -96,7 +96,7 @@ void ring_drop(struct ring *self, const struct frame *frame, uint8_t node,
 
 /* Gives the frame its id, emits SEND, and hands it to the transport; it is dropped if it is
  * `lost` or the transport is full.  copy_of is the id of the frame that it duplicates, or 0. */
-static void send_frame(struct ring *self, struct frame *frame, uint64_t copy_of, bool lost) {
+static void send_frame(struct network *self, struct frame *frame, uint64_t copy_of, bool lost) {
     const struct message *message = &frame->message;
     struct event event;
     frame->id = ++self->last_id;
@@ -106,12 +106,12 @@ static void send_frame(struct ring *self, struct frame *frame, uint64_t copy_of,
     event.copy_of = copy_of;
     emit_frame(self, &event, frame->body);
     if (lost || !self->transport(self, frame))
-        ring_drop(self, frame, message->from, lost ? DROP_LOSS : DROP_FULL);
+        network_drop(self, frame, message->from, lost ? DROP_LOSS : DROP_FULL);
 }
 
-uint64_t ring_send(struct ring *self, uint8_t to, const struct message *message,
-                   const struct body *body) {
-    struct ring_link *link = &self->link[message->from][to];
+uint64_t network_send(struct network *self, uint8_t to, const struct message *message,
+                      const struct body *body) {
+    struct network_link *link = &self->link[message->from][to];
     const int64_t hop_us = self->config.timers.hop_us;
     const uint64_t first = self->last_id + 1;
     struct frame frame = { .message = *message, .to = to, .body = body };
@@ -146,7 +146,7 @@ uint64_t ring_send(struct ring *self, uint8_t to, const struct message *message,
     return first;
 }
 
-uint64_t ring_copy(struct ring *self, const struct frame *frame) {
+uint64_t network_duplicate(struct network *self, const struct frame *frame) {
     struct frame copy = *frame;
     copy.due_us = self->now_us;
     copy.reordered = true;
@@ -154,74 +154,74 @@ uint64_t ring_copy(struct ring *self, const struct frame *frame) {
     return copy.id;
 }
 
-bool ring_receive(struct ring *self, const struct frame *frame) {
+bool network_receive(struct network *self, const struct frame *frame) {
     const uint8_t from = frame->message.from, to = frame->to;
     /* A frame from a node to itself crosses no link. */
     const bool cut = from != to && (!cuts_reach(&self->cuts, from, to) ||
                                     self->cuts.generation[from][to] != frame->generation);
     struct event event;
     if (!self->node[to].alive || cut) {
-        ring_drop(self, frame, to, self->node[to].alive ? DROP_PARTITION : DROP_DOWN);
+        network_drop(self, frame, to, self->node[to].alive ? DROP_PARTITION : DROP_DOWN);
         return false;
     }
 
     make_event_deliver(&event, self->now_us, &frame->message, (struct envelope){ frame->id, to });
     emit_frame(self, &event, frame->body);
-    self->kind->take(self, to, frame);
+    self->kind->receive(self, to, frame);
     return true;
 }
 
 /* ---- time and lives ----------------------------------------------------------------- */
 
-void ring_time(struct ring *self, uint8_t node) {
-    REQUIRE(ring_runs(self, node));
-    self->kind->time(self, node);
+void network_run_timers(struct network *self, uint8_t node) {
+    REQUIRE(network_is_running(self, node));
+    self->kind->on_timer(self, node);
 }
 
-int64_t ring_next_time_us(const struct ring *self, uint8_t node) {
-    const struct ring_node *state = &self->node[node];
+int64_t network_next_timer_us(const struct network *self, uint8_t node) {
+    const struct network_node *state = &self->node[node];
     if (!state->alive)
         return TIME_NEVER;
     return node_clock_cluster(&state->clock, self->kind->next_local_us(self, node));
 }
 
-void ring_start(struct ring *self, uint8_t node) {
-    struct ring_node *state = &self->node[node];
+void network_start(struct network *self, uint8_t node) {
+    struct network_node *state = &self->node[node];
     struct event event;
     if (state->alive)
         return;
 
     make_event(&event, self->now_us, EVENT_START, node);
-    event.revived = state->lives > 0;
+    event.revived = state->incarnations > 0;
     state->alive = true; /* start() may look at it */
     state->alive = self->kind->start(self, node, &event);
     /* The kind's start() has completed and emitted the event, or has failed; then no life
      * counts. */
-    state->lives += state->alive;
+    state->incarnations += state->alive;
     state->is_wiped &= !state->alive;
 }
 
-void ring_kill(struct ring *self, uint8_t node) {
-    struct ring_node *state = &self->node[node];
+void network_kill(struct network *self, uint8_t node) {
+    struct network_node *state = &self->node[node];
     if (!state->alive)
         return;
 
     state->alive = false;
     state->paused = false;
-    state->writes = false;
-    ring_emit_node(self, EVENT_STOP, node);
+    state->is_waiting_for_disk = false;
+    network_emit_node(self, EVENT_STOP, node);
     self->kind->stop(self, node);
 }
 
 /* ---- commands: a new fault gets its case in one of these two switches ---------------- */
 
-bool ring_set_links(struct ring *self, const struct command *command) {
-    if (cuts_command(&self->cuts, command))
+bool network_set_links(struct network *self, const struct command *command) {
+    if (cuts_apply(&self->cuts, command))
         return true;
 
     for (uint8_t from = 0; from < self->config.nodes; from++) {
         for (uint8_t to = 0; to < self->config.nodes; to++) {
-            struct ring_link link = self->link[from][to];
+            struct network_link link = self->link[from][to];
 
             switch (command->kind) {
             case COMMAND_DELAY:
@@ -249,16 +249,16 @@ bool ring_set_links(struct ring *self, const struct command *command) {
 }
 
 /* Pauses or resumes a live node, with an event if that is a change. */
-static void set_paused(struct ring *self, uint8_t node, bool paused) {
-    struct ring_node *state = &self->node[node];
+static void set_paused(struct network *self, uint8_t node, bool paused) {
+    struct network_node *state = &self->node[node];
     if (!state->alive || state->paused == paused)
         return;
     state->paused = paused;
-    ring_emit_node(self, paused ? EVENT_PAUSE : EVENT_RESUME, node);
+    network_emit_node(self, paused ? EVENT_PAUSE : EVENT_RESUME, node);
 }
 
 /* Makes a node's wall clock jump, with a warning if it cannot go so far. */
-static void step_clock(struct ring *self, uint8_t node, const struct command *command) {
+static void step_clock(struct network *self, uint8_t node, const struct command *command) {
     const int64_t before_us = self->node[node].clock_offset_us;
     const int64_t after_us = command_clock_offset_us(command, before_us);
     self->node[node].clock_offset_us = after_us;
@@ -270,29 +270,29 @@ static void step_clock(struct ring *self, uint8_t node, const struct command *co
         command_note(NOTE_WARNING, text_temp("%s's clock goes no further than %s", node_name(node),
                                              short_offset(after_us).data));
     make_event_command(&event, self->now_us, &note);
-    ring_emit(self, &event);
+    network_emit(self, &event);
 }
 
-void ring_command(struct ring *self, const struct command *command) {
+void network_command(struct network *self, const struct command *command) {
     struct event event;
     make_event_command(&event, self->now_us, command);
-    ring_emit(self, &event);
+    network_emit(self, &event);
     if (self->kind->before_command != NULL)
         self->kind->before_command(self, command);
-    if (command->kind == COMMAND_OWN && self->kind->own_command != NULL)
-        self->kind->own_command(self, command);
-    if (ring_set_links(self, command)) {
+    if (command->kind == COMMAND_CUSTOM && self->kind->custom_command != NULL)
+        self->kind->custom_command(self, command);
+    if (network_set_links(self, command)) {
         if (self->kind->links_changed != NULL)
             self->kind->links_changed(self, command);
         return;
     }
 
     for (uint8_t node = 0; node < self->config.nodes; node++) {
-        if (!set_has(command->who, node))
+        if (!set_has(command->nodes, node))
             continue;
 
         switch (command->kind) {
-        case COMMAND_PAUSE: /* one in the middle of a write comes in ring_leader_write() */
+        case COMMAND_PAUSE: /* one in the middle of a write comes in network_leader_write() */
             if (!command->before_write || !self->kind->has_leader_write)
                 set_paused(self, node, true);
             break;
@@ -316,7 +316,7 @@ void ring_command(struct ring *self, const struct command *command) {
     }
 }
 
-void ring_note(struct ring *self, enum note_kind kind, const char *text) {
+void network_note(struct network *self, enum note_kind kind, const char *text) {
     const struct command note = command_note(kind, text);
-    ring_command(self, &note);
+    network_command(self, &note);
 }

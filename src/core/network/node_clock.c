@@ -33,14 +33,14 @@ int64_t node_clock_cluster(const struct node_clock *self, int64_t local_us) {
     if (local_us == TIME_PAST || local_us == TIME_NEVER)
         return local_us;
 
-    const int64_t wanted = local_us - self->local_us, rate = PPM_PER_ONE + self->ppm;
+    const int64_t local_elapsed_us = local_us - self->local_us, rate = PPM_PER_ONE + self->ppm;
     if (self->ppm == 0)
-        return self->cluster_us + wanted;
+        return self->cluster_us + local_elapsed_us;
 
-    /* This is (wanted * 10^6 - fraction) / rate, rounded up.  `wanted` is split into multiples
-     * of `rate` and a rest, and -divide_down(-x) rounds x up. */
-    return self->cluster_us + wanted / rate * PPM_PER_ONE -
-           divide_down(self->fraction - wanted % rate * PPM_PER_ONE, rate);
+    /* This is (wanted * 10^6 - fraction) / rate, rounded up.  `local_elapsed_us` is split into
+     * multiples of `rate` and a rest, and -divide_down(-x) rounds x up. */
+    return self->cluster_us + local_elapsed_us / rate * PPM_PER_ONE -
+           divide_down(self->fraction - local_elapsed_us % rate * PPM_PER_ONE, rate);
 }
 
 void node_clock_set_rate(struct node_clock *self, int64_t cluster_now_us, int32_t ppm) {

@@ -13,18 +13,17 @@
 #include "core/scenario/subject_scenario.h"
 #include "core/trace/header.h"
 
-void completion_offer(struct completion_words *self, const char *word, const char *text,
-                      size_t cursor) {
-    if (self->count < COMPLETION_WORDS_MAX &&
+void completion_offer(struct completions *self, const char *word, const char *text, size_t cursor) {
+    if (self->count < COMPLETIONS_MAX &&
         strncmp(word, text + self->start, cursor - self->start) == 0)
         self->word[self->count++] = word;
 }
 
-void completion_offer_own(struct completion_words *self, const struct trace_header *run,
-                          const char *text, size_t cursor) {
-    const struct subject_scenario *own = subject_scenario_of(run->subject);
-    if (own->complete != NULL)
-        own->complete(self, run, text, cursor);
+void completion_offer_custom(struct completions *self, const struct trace_header *header,
+                             const char *text, size_t cursor) {
+    const struct subject_scenario *hooks = subject_scenario_of(header->subject);
+    if (hooks->complete != NULL)
+        hooks->complete(self, header, text, cursor);
 }
 
 /* Returns the offset just after the last of the `separators` before the cursor, or 0 if there is
@@ -36,7 +35,7 @@ static size_t word_start(const char *text, size_t cursor, const char *separators
 }
 
 void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_t nodes,
-                     struct completion_words *out) {
+                     struct completions *out) {
     struct reader in;
     struct statement statement;
     const bool settings = syntax == SYNTAX_SETTINGS;
@@ -46,8 +45,7 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
 
     /* The cursor's word begins after a blank or a sign that also separates words, as in `A B | C`,
      * `A > B` or `quorum=none`. */
-    *out =
-        (struct completion_words){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
+    *out = (struct completions){ .start = word_start(text, cursor, settings ? " ,=+" : " \t|>") };
     if (memchr(text, '#', out->start) != NULL)
         return; /* the cursor is in a comment */
 
@@ -62,19 +60,20 @@ void completion_find(enum syntax syntax, const char *text, size_t cursor, uint8_
         (void)reader_end(&in);
 
     /* Nothing fits if the text is wrong already before the cursor's word. */
-    if (reader_more(&in) || (in.failed && in.wanted_count == 0))
+    if (reader_has_word(&in) || (in.failed && in.expected_count == 0))
         return;
 
-    for (int i = 0; i < in.wanted_count; i++) {
-        out->accepts_value |= in.wanted[i].kind == WANT_VALUE;
-        if (in.wanted[i].kind == WANT_WORD)
-            completion_offer(out, in.wanted[i].words, text, cursor);
-        for (uint8_t node = 0; node < in.nodes && in.wanted[i].kind == WANT_NODE; node++) {
-            if (!set_has(in.named, node))
+    for (int i = 0; i < in.expected_count; i++) {
+        out->accepts_value |= in.expected[i].kind == EXPECTED_VALUE;
+        if (in.expected[i].kind == EXPECTED_WORD)
+            completion_offer(out, in.expected[i].text, text, cursor);
+        for (uint8_t node = 0; node < in.node_count && in.expected[i].kind == EXPECTED_NODE;
+             node++) {
+            if (!set_has(in.used_nodes, node))
                 completion_offer(out, node_name(node), text, cursor);
         }
     }
 
-    struct text hint = text_in(out->hint, sizeof out->hint);
-    reader_describe_wanted(&in, &hint);
+    struct text hint = text_init(out->hint, sizeof out->hint);
+    reader_describe_expected(&in, &hint);
 }

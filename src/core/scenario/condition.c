@@ -35,7 +35,7 @@
 const struct condition_info condition_info[] = {
 #define X(symbol, words, takes, bits, rest, help)                                                  \
     [CONDITION_##                                                                                  \
-        symbol] = { words, words rest, help, .shape = ARGUMENTS_##takes, .traits = (bits) },
+        symbol] = { words, words rest, help, .arguments = ARGUMENTS_##takes, .flags = (bits) },
     CONDITIONS(X)
 #undef X
 };
@@ -48,7 +48,7 @@ static const struct {
     { "leader", STATUS_LEADER },     { "down", STATUS_DOWN },
     { "paused", STATUS_PAUSED },     { "candidate", STATUS_CANDIDATE },
 };
-enum { ROLE_WORDS = COUNT_OF(roles) };
+enum { STANDARD_ROLE_COUNT = COUNT_OF(roles) };
 
 /* Nodes that are polled are asked five times a second, so by then each has been asked anew. */
 #define FRESH_ROLES_US (500 * US_PER_MS)
@@ -56,34 +56,37 @@ enum { ROLE_WORDS = COUNT_OF(roles) };
 enum { WHO, AMONG }; /* indexes into a condition's `words` */
 
 /* Does the condition have any name or word in this list, which is WHO or AMONG? */
-static bool is_given(const struct condition *self, int list) {
-    return self->words.who[list] != 0 || !set_is_empty(list == WHO ? self->who : self->among);
+static bool is_specified(const struct condition *self, int list) {
+    return self->selectors.selectors[list] != 0 ||
+           !set_is_empty(list == WHO ? self->who : self->among);
 }
 
 /* Is this a `role` condition that asks for exactly this status? */
-static bool asks_for(const struct condition *self, enum node_status status) {
-    return self->kind == CONDITION_ROLE && self->own_role[0] == '\0' &&
+static bool expects_status(const struct condition *self, enum node_status status) {
+    return self->kind == CONDITION_ROLE && self->custom_role[0] == '\0' &&
            roles[self->role].status == status;
 }
 
 /* Returns the standard role of which the condition's own word may be a misspelling, or NULL. */
 static const char *nearest_role(const struct condition *self) {
-    const char *words[ROLE_WORDS];
-    for (int i = 0; i < ROLE_WORDS; i++)
-        words[i] = roles[i].word;
-    return self->own_role[0] != '\0' ? text_nearest(self->own_role, words, ROLE_WORDS) : NULL;
+    const char *names[STANDARD_ROLE_COUNT];
+    for (int i = 0; i < STANDARD_ROLE_COUNT; i++)
+        names[i] = roles[i].word;
+    return self->custom_role[0] != '\0'
+               ? text_closest_match(self->custom_role, names, STANDARD_ROLE_COUNT)
+               : NULL;
 }
 
 bool condition_is_known(const struct condition *self, const struct subject *subject,
                         struct statement_error *error) {
     if (!subject_has_condition(subject, self, error))
         return false;
-    if (self->own_role[0] == '\0' || subject->reports_roles)
+    if (self->custom_role[0] == '\0' || subject->reports_roles)
         return true;
 
     struct text known = text_local(STATEMENT_MESSAGE_BYTES);
-    for (int i = 0; i < ROLE_WORDS; i++) {
-        text_add_separator(&known, i, ROLE_WORDS, " or ");
+    for (int i = 0; i < STANDARD_ROLE_COUNT; i++) {
+        text_add_separator(&known, i, STANDARD_ROLE_COUNT, " or ");
         text_add(&known, roles[i].word);
     }
 
@@ -91,34 +94,36 @@ bool condition_is_known(const struct condition *self, const struct subject *subj
     if (nearest == NULL)
         return statement_fail(error, 1,
                               "the built-in election has no role `%s`: expected one of %s",
-                              self->own_role, known.data);
+                              self->custom_role, known.data);
     return statement_fail(error, 1, "unknown role `%s`; did you mean `%s`? expected one of %s",
-                          self->own_role, nearest, known.data);
+                          self->custom_role, nearest, known.data);
 }
 
-uint32_t condition_expected(const struct condition *self) {
+uint32_t condition_expected_violations(const struct condition *self) {
     if (self->kind != CONDITION_VIOLATION)
         return 0;
     return self->property == PROPERTY_COUNT ? (1u << PROPERTY_COUNT) - 1 : 1u << self->property;
 }
 
-struct node_set condition_may_end(const struct condition *self) {
-    if (!asks_for(self, STATUS_DOWN))
+struct node_set condition_expected_exits(const struct condition *self) {
+    if (!expects_status(self, STATUS_DOWN))
         return SET_EMPTY;
-    return (self->words.who[WHO] >> WHO_ALL & 1) != 0 ? set_all(NODES_MAX) : self->who;
+    return (self->selectors.selectors[WHO] >> SELECTOR_ALL & 1) != 0 ? set_all(NODES_MAX)
+                                                                     : self->who;
 }
 
-const char *condition_unsuitable(const struct condition *self, const struct trace_header *run) {
+const char *condition_unsupported_reason(const struct condition *self,
+                                         const struct trace_header *run) {
     if (run->subject->has_known_rules)
         return NULL;
     if (self->kind == CONDITION_WRITE_REFUSED)
         return "only leaders of the built-in election write to a shared resource; the nodes run "
                "programs";
 
-    if (asks_for(self, STATUS_PRE_CANDIDATE))
+    if (expects_status(self, STATUS_PRE_CANDIDATE))
         return "a program that requests votes is a `candidate`";
 
-    if (condition_property(self) >= PROPERTY_OWN ||
+    if (condition_property(self) >= PROPERTY_FIRST_CUSTOM ||
         property_applies(self->property, run->subject, run->elect.policy))
         return NULL;
 
@@ -136,24 +141,25 @@ static bool read_who(struct reader *in, bool several, struct condition *out) {
     if (!set_is_empty(out->who))
         return true;
 
-    out->words.who[WHO] = who_read_word(in, 0, condition_info_of(out)->shape == ARGUMENTS_ROLE);
-    return out->words.who[WHO] != 0;
+    out->selectors.selectors[WHO] =
+        selector_read(in, 0, condition_info_of(out)->arguments == ARGUMENTS_ROLE);
+    return out->selectors.selectors[WHO] != 0;
 }
 
 /* Reads a role that is none of the standard ones.  A word is taken for that only in the place of
  * the role, before the span; so a mistake in the list of nodes keeps its own message. */
-static bool read_own_role(struct reader *in, struct condition *out) {
+static bool read_custom_role(struct reader *in, struct condition *out) {
     struct reader ahead = *in;
     const char *word;
-    const size_t length = reader_any(&ahead, &word);
-    const bool is_last = !reader_more(&ahead) || reader_is(&ahead, "within") ||
-                         reader_is(&ahead, "for") || reader_is(&ahead, "or");
-    if (length < 2 || !is_last || reader_is(in, "within") || reader_is(in, "for"))
+    const size_t length = reader_any_word(&ahead, &word);
+    const bool is_last = !reader_has_word(&ahead) || reader_word_equals(&ahead, "within") ||
+                         reader_word_equals(&ahead, "for") || reader_word_equals(&ahead, "or");
+    if (length < 2 || !is_last || reader_word_equals(in, "within") || reader_word_equals(in, "for"))
         return false;
-    if (length >= sizeof out->own_role)
-        return reader_failf(in, "a role has at most %zu bytes", sizeof out->own_role - 1);
+    if (length >= sizeof out->custom_role)
+        return reader_failf(in, "a role has at most %zu bytes", sizeof out->custom_role - 1);
 
-    memcpy(out->own_role, word, length);
+    memcpy(out->custom_role, word, length);
     out->role = 0;
     *in = ahead;
     return true;
@@ -162,7 +168,7 @@ static bool read_own_role(struct reader *in, struct condition *out) {
 /* Reads what follows the condition's keyword, according to the shape of out->kind. */
 static bool read_arguments(struct reader *in, struct condition *out) {
     int64_t term;
-    switch (condition_info_of(out)->shape) {
+    switch (condition_info_of(out)->arguments) {
     case ARGUMENTS_NOTHING:
         return true;
     case ARGUMENTS_LEADER:
@@ -170,8 +176,8 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     case ARGUMENTS_GROUP:
         if (!reader_word(in, "in"))
             return true;
-        in->named = SET_EMPTY; /* `leader A in A B` is fine */
-        return who_read(in, AMONG, &out->words, &out->among);
+        in->used_nodes = SET_EMPTY; /* `leader A in A B` is fine */
+        return node_list_read(in, AMONG, &out->selectors, &out->among);
     case ARGUMENTS_NODES:
         (void)read_who(in, true, out);
         return true;
@@ -181,11 +187,11 @@ static bool read_arguments(struct reader *in, struct condition *out) {
     case ARGUMENTS_ROLE:
         if (!read_who(in, true, out))
             return false;
-        for (out->role = 0; out->role < ROLE_WORDS; out->role++) {
+        for (out->role = 0; out->role < STANDARD_ROLE_COUNT; out->role++) {
             if (reader_word(in, roles[out->role].word))
                 return true;
         }
-        return read_own_role(in, out);
+        return read_custom_role(in, out);
     case ARGUMENTS_TERM:
         if (read_who(in, true, out) && !reader_word(in, ">="))
             return false;
@@ -194,7 +200,7 @@ static bool read_arguments(struct reader *in, struct condition *out) {
         out->term = (uint32_t)term;
         return true;
     case ARGUMENTS_LIMIT:
-        return reader_word(in, "<") && reader_counted(in, &out->limit);
+        return reader_word(in, "<") && reader_symbolic_duration(in, &out->limit);
     case ARGUMENTS_PROPERTY:
         out->property = PROPERTY_COUNT; /* without a name, any property is meant */
         for (enum property i = 0; i < properties_in_use() && out->property == PROPERTY_COUNT; i++) {
@@ -204,7 +210,7 @@ static bool read_arguments(struct reader *in, struct condition *out) {
 
         return true;
     case ARGUMENTS_DURATION:
-        return reader_counted(in, &out->limit);
+        return reader_symbolic_duration(in, &out->limit);
     }
 
     UNREACHABLE();
@@ -212,77 +218,77 @@ static bool read_arguments(struct reader *in, struct condition *out) {
 
 /* Reads the trailing `for D` or `within D`.  `in_expect` says that the condition belongs to an
  * `expect`, which alone may have `within`. */
-static bool read_span(struct reader *in, bool in_expect, struct condition *out) {
-    if (reader_is(in, "or"))
+static bool read_duration(struct reader *in, bool in_expect, struct condition *out) {
+    if (reader_word_equals(in, "or"))
         return reader_fail_with(in, "conditions have no `or`: ask for one thing in each line");
 
     /* `outage below D` has no span: it is decided by its limit. */
     if (out->kind == CONDITION_OUTAGE)
         return true;
 
-    const char *no_for = condition_info_of(out)->no_for;
-    if (no_for != NULL && reader_is(in, "for"))
-        return reader_fail_with(in, no_for);
+    const char *for_error = condition_info_of(out)->for_error;
+    if (for_error != NULL && reader_word_equals(in, "for"))
+        return reader_fail_with(in, for_error);
 
-    if (condition_has(out, LOOKS_BACK)) {
+    if (condition_has(out, CHECKS_HISTORY)) {
         if (!in_expect)
             return true;
 
-        out->has_default_span = !reader_word(in, "within");
-        return out->has_default_span || reader_counted(in, &out->span);
+        out->has_default_duration = !reader_word(in, "within");
+        return out->has_default_duration || reader_symbolic_duration(in, &out->duration);
     }
 
     /* `never leader` without `for` keeps a span of 0, which means endless.  So `for 0` is
      * refused. */
-    if (condition_has(out, SAYS_NEVER)) {
-        out->lasting = true;
+    if (condition_has(out, IS_INVARIANT)) {
+        out->is_sustained = true;
         if (!reader_word(in, "for"))
             return true;
-        return reader_counted(in, &out->span) &&
-               (out->span.amount > 0 || reader_fail_with(in, "expected a time longer than 0"));
+        return reader_symbolic_duration(in, &out->duration) &&
+               (out->duration.amount > 0 || reader_fail_with(in, "expected a time longer than 0"));
     }
 
-    if (!in_expect && reader_is(in, "within"))
+    if (!in_expect && reader_word_equals(in, "within"))
         return reader_fail_with(in, "only `expect` has a `within`: this waits until it is true");
 
     const bool needs_for = condition_has(out, NEEDS_FOR);
-    const bool says_within = in_expect && !needs_for && reader_word(in, "within");
-    out->lasting = !says_within && no_for == NULL && reader_word(in, "for");
-    out->has_within = in_expect && !out->lasting;
-    out->has_default_span = out->has_within && !says_within;
-    if (!says_within && !out->lasting)
+    const bool has_within = in_expect && !needs_for && reader_word(in, "within");
+    out->is_sustained = !has_within && for_error == NULL && reader_word(in, "for");
+    out->has_within = in_expect && !out->is_sustained;
+    out->has_default_duration = out->has_within && !has_within;
+    if (!has_within && !out->is_sustained)
         return !needs_for;
-    if (!reader_counted(in, &out->span))
+    if (!reader_symbolic_duration(in, &out->duration))
         return false;
 
-    return !reader_is(in, out->lasting ? "within" : "for") ||
+    return !reader_word_equals(in, out->is_sustained ? "within" : "for") ||
            reader_fail_with(in,
                             "`within` and `for` need a line each: first wait, then let it hold");
 }
 
 /* Returns the nth condition's words if it may stand in this place, and otherwise "". */
-static const char *words_in(enum condition_place place, int nth) {
+static const char *keyword_in(enum condition_place place, int nth) {
     const struct condition_info *info = subjects_condition(nth);
-    return place == CONDITION_IN_EXPECT || (info->traits & EXPECT_ONLY) == 0 ? info->words : "";
+    return place == CONDITION_IN_EXPECT || (info->flags & EXPECT_ONLY) == 0 ? info->keyword : "";
 }
 
 /* Reads the words of any condition.  Returns its number for subjects_condition(), or -1.  Several
  * may begin with the same word, such as `no`, so that one is read on its own. */
-static int read_words(struct reader *in, enum condition_place place) {
+static int read_keyword(struct reader *in, enum condition_place place) {
     struct text first = text_local(STATEMENT_MESSAGE_BYTES);
-    text_add_n(&first, in->text + in->at, in->end - in->at);
+    text_add_n(&first, in->text + in->word_start, in->word_end - in->word_start);
     text_add_char(&first, ' ');
     bool has_read_first = false;
 
     for (int nth = 0; subjects_condition(nth) != NULL; nth++) {
-        const char *words = words_in(place, nth), *skipped;
-        if (text_starts(words, first.data)) {
+        const char *keyword = keyword_in(place, nth), *skipped;
+        if (text_starts_with(keyword, first.data)) {
             if (!has_read_first)
-                (void)reader_any(in, &skipped);
+                (void)reader_any_word(in, &skipped);
             has_read_first = true;
-            if (reader_word(in, words + first.length))
+            if (reader_word(in, keyword + first.length))
                 return nth;
-        } else if (!has_read_first && words[0] != '\0' && reader_word(in, words)) {
+        } else if (!has_read_first && keyword[0] != '\0' && reader_word(in, keyword)) {
             return nth;
         }
     }
@@ -296,23 +302,23 @@ bool condition_read(struct reader *in, enum condition_place place, struct condit
     const bool in_expect = place == CONDITION_IN_EXPECT;
     memset(out, 0, sizeof *out);
 
-    const int nth = read_words(in, place);
+    const int nth = read_keyword(in, place);
     if (nth >= 0) {
-        out->kind = nth + 1 < CONDITION_OWN ? (enum condition_kind)(nth + 1) : CONDITION_OWN;
-        if (out->kind == CONDITION_OWN)
-            out->own_info = subjects_condition(nth);
-        return (read_arguments(in, out) && read_span(in, in_expect, out)) || reader_fail(in);
+        out->kind = nth + 1 < CONDITION_CUSTOM ? (enum condition_kind)(nth + 1) : CONDITION_CUSTOM;
+        if (out->kind == CONDITION_CUSTOM)
+            out->custom_info = subjects_condition(nth);
+        return (read_arguments(in, out) && read_duration(in, in_expect, out)) || reader_fail(in);
     }
 
     uint8_t node;
     /* `A leads` is another way to write `leader A`.  A node's name is one letter long, and the
      * current word reaches from in->at to in->end. */
-    if (in->end - in->at != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
+    if (in->word_end - in->word_start != 1 || !reader_node(in, &node) || !reader_word(in, "leads"))
         return reader_fail(in);
 
     out->kind = CONDITION_LEADER;
     out->who = set_of(node);
-    return read_span(in, in_expect, out) || reader_fail(in);
+    return read_duration(in, in_expect, out) || reader_fail(in);
 }
 
 bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
@@ -328,34 +334,35 @@ bool condition_parse(const char *text, uint8_t nodes, struct condition *out,
     return read && statement_check(&statement, nodes, error);
 }
 
-int64_t condition_span_us(const struct condition *self, const struct state *state) {
-    return self->has_default_span ? state->patience_us
-                                  : timers_duration_us(&state->elect.timers, self->span);
+int64_t condition_duration_us(const struct condition *self, const struct state *state) {
+    return self->has_default_duration ? state->wait_timeout_us
+                                      : timers_duration_us(&state->elect.timers, self->duration);
 }
 
 void condition_print(const struct condition *self, struct text *out) {
-    const enum condition_shape shape = condition_info_of(self)->shape;
-    text_add(out, condition_info_of(self)->words);
-    who_print(self->who, self->words.who[WHO], out);
-    if (is_given(self, AMONG)) {
+    const enum condition_arguments arguments = condition_info_of(self)->arguments;
+    text_add(out, condition_info_of(self)->keyword);
+    node_list_print(self->who, self->selectors.selectors[WHO], out);
+    if (is_specified(self, AMONG)) {
         text_add(out, " in");
-        who_print(self->among, self->words.who[AMONG], out);
+        node_list_print(self->among, self->selectors.selectors[AMONG], out);
     }
 
-    if (shape == ARGUMENTS_ROLE)
-        text_addf(out, " %s", self->own_role[0] != '\0' ? self->own_role : roles[self->role].word);
-    if (shape == ARGUMENTS_TEXT)
+    if (arguments == ARGUMENTS_ROLE)
+        text_addf(out, " %s",
+                  self->custom_role[0] != '\0' ? self->custom_role : roles[self->role].word);
+    if (arguments == ARGUMENTS_TEXT)
         reader_print_quoted(self->text, out);
-    if (shape == ARGUMENTS_TERM)
-        text_addf(out, is_given(self, WHO) ? " >= %u" : " %u", self->term);
-    if (shape == ARGUMENTS_PROPERTY && self->property != PROPERTY_COUNT)
+    if (arguments == ARGUMENTS_TERM)
+        text_addf(out, is_specified(self, WHO) ? " >= %u" : " %u", self->term);
+    if (arguments == ARGUMENTS_PROPERTY && self->property != PROPERTY_COUNT)
         text_addf(out, " %s", property_name(self->property));
-    if (shape == ARGUMENTS_LIMIT)
-        text_addf(out, " < %s", short_counted(self->limit).data);
-    if (shape == ARGUMENTS_DURATION)
-        text_addf(out, " %s", short_counted(self->limit).data);
-    if (self->lasting && !condition_is_endless(self))
-        text_addf(out, " for %s", short_counted(self->span).data);
+    if (arguments == ARGUMENTS_LIMIT)
+        text_addf(out, " < %s", short_symbolic_duration(self->limit).data);
+    if (arguments == ARGUMENTS_DURATION)
+        text_addf(out, " %s", short_symbolic_duration(self->limit).data);
+    if (self->is_sustained && !condition_is_endless(self))
+        text_addf(out, " for %s", short_symbolic_duration(self->duration).data);
 }
 
 /* ---- watching -------------------------------------------------------------------------------- */
@@ -364,36 +371,36 @@ void condition_print(const struct condition *self, struct text *out) {
 static uint64_t count_violations(const struct state *state) {
     uint64_t count = 0;
     for (int i = 0; i < PROPERTY_COUNT; i++)
-        count += state->broken[i];
+        count += state->violation_counts[i];
     return count;
 }
 
-void condition_watch(struct condition_watch *self, const struct state *state) {
-    *self = (struct condition_watch){ .refused = state->refused,
-                                      .broken_any = count_violations(state),
+void condition_watch_init(struct condition_watch *self, const struct state *state) {
+    *self = (struct condition_watch){ .rejected_writes = state->rejected_writes,
+                                      .total_violations = count_violations(state),
                                       .outages_from_us = state->now_us };
-    memcpy(self->broken, state->broken, sizeof self->broken);
-    condition_next(self);
+    memcpy(self->violations, state->violation_counts, sizeof self->violations);
+    condition_watch_reset(self);
 
-    const struct subject_scenario *own = subject_scenario_of(state->subject);
-    if (own->begin_watch != NULL)
-        own->begin_watch(self, state);
+    const struct subject_scenario *hooks = subject_scenario_of(state->subject);
+    if (hooks->begin_watch != NULL)
+        hooks->begin_watch(self, state);
 }
 
-void condition_next(struct condition_watch *self) {
+void condition_watch_reset(struct condition_watch *self) {
     self->leader = NODE_NONE;
     self->follower = SET_EMPTY;
     self->since_us = TIME_NEVER;
-    self->again_us = TIME_NEVER;
-    self->begun_us = TIME_NEVER;
-    self->has_requested = false;
+    self->recheck_us = TIME_NEVER;
+    self->started_us = TIME_NEVER;
+    self->has_requested_measurement = false;
     self->checks_health = false;
 }
 
 static const struct condition_meter *meter_of(const struct state *state) {
     static const struct condition_meter empty;
-    const struct subject_scenario *part = subject_scenario_of(state->subject);
-    return part->meter != NULL ? part->meter(state) : &empty;
+    const struct subject_scenario *hooks = subject_scenario_of(state->subject);
+    return hooks->meter != NULL ? hooks->meter(state) : &empty;
 }
 
 /* Returns NULL if roles say all about the nodes' health. */
@@ -401,12 +408,12 @@ static const struct condition_health *health_checks(const struct state *state) {
     return subject_scenario_of(state->subject)->health;
 }
 
-void condition_event(struct condition_watch *self, const struct state *state) {
-    anchor_event(&self->anchor, state);
+void condition_on_event(struct condition_watch *self, const struct state *state) {
+    anchor_on_event(&self->anchor, state);
 
-    struct outage last = state->availability.last_down;
+    struct outage last = state->availability.last_outage;
     if (meter_of(state)->replaces_outages)
-        last = state_availability(state, state->now_us).last_down;
+        last = state_availability(state, state->now_us).last_outage;
 
     const int64_t too_early_us = time_max(self->outages_from_us - last.from_us, 0);
     last.from_us += too_early_us;
@@ -415,18 +422,18 @@ void condition_event(struct condition_watch *self, const struct state *state) {
         self->outage = last;
 }
 
-void condition_forget_outages(struct condition_watch *self, int64_t from_us) {
+void condition_reset_outages(struct condition_watch *self, int64_t from_us) {
     self->outages_from_us = from_us;
     self->outage = (struct outage){ 0 };
 }
 
 /* Returns the context in which the words of a condition are resolved.  `leader` means whoever
  * leads now; `next`, `others` and the like count from the anchor. */
-static struct who_context context_of(const struct condition_watch *watch, const struct state *state,
-                                     int64_t now_us) {
-    struct who_context context = who_context_now(state, state_leader(state, now_us));
-    context.first = set_first(watch->anchor.node);
-    context.parts = watch->anchor.parts;
+static struct selector_context context_of(const struct condition_watch *watch,
+                                          const struct state *state, int64_t now_us) {
+    struct selector_context context = selector_context_current(state, state_leader(state, now_us));
+    context.anchor = set_first(watch->anchor.node);
+    context.participation = watch->anchor.participation;
     if (!set_is_empty(watch->follower))
         context.followers = watch->follower;
     return context;
@@ -437,18 +444,18 @@ static struct who_context context_of(const struct condition_watch *watch, const 
 static struct node_set resolve(const struct condition *self, int list,
                                const struct condition_watch *watch, const struct state *state,
                                int64_t now_us) {
-    if (!is_given(self, list))
+    if (!is_specified(self, list))
         return set_all(state->elect.nodes);
 
-    const struct who_context context = context_of(watch, state, now_us);
-    return set_or(list == WHO ? self->who : self->among,
-                  who_nodes(&context, self->words.who[list]));
+    const struct selector_context context = context_of(watch, state, now_us);
+    return set_union(list == WHO ? self->who : self->among,
+                     selectors_resolve(&context, self->selectors.selectors[list]));
 }
 
 /* Returns the judge of a subject's own condition, or an empty one. */
-static const struct condition_judge *judge_of(const struct condition *self) {
-    static const struct condition_judge empty;
-    return self->kind == CONDITION_OWN ? self->own_info->judge : &empty;
+static const struct condition_evaluator *evaluator_of(const struct condition *self) {
+    static const struct condition_evaluator empty;
+    return self->kind == CONDITION_CUSTOM ? self->custom_info->evaluator : &empty;
 }
 
 static struct condition_query query_of(const struct condition *self,
@@ -457,26 +464,26 @@ static struct condition_query query_of(const struct condition *self,
     return (struct condition_query){ .condition = self,
                                      .state = state,
                                      .now_us = now_us,
-                                     .has_who = is_given(self, WHO),
+                                     .has_who = is_specified(self, WHO),
                                      .who = resolve(self, WHO, watch, state, now_us) };
 }
 
-static enum condition_outlook own_outlook(const struct condition *self,
-                                          const struct condition_watch *watch,
-                                          const struct state *state, int64_t now_us) {
-    if (judge_of(self)->outlook == NULL)
-        return OUTLOOK_OPEN;
+static enum condition_forecast custom_forecast(const struct condition *self,
+                                               const struct condition_watch *watch,
+                                               const struct state *state, int64_t now_us) {
+    if (evaluator_of(self)->forecast == NULL)
+        return FORECAST_UNDECIDED;
 
     const struct condition_query query = query_of(self, watch, state, now_us);
-    return judge_of(self)->outlook(&query, watch);
+    return evaluator_of(self)->forecast(&query, watch);
 }
 
 bool condition_prepare(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us, struct command *out) {
-    if (judge_of(condition)->prepare != NULL) {
-        anchor_settle(&self->anchor, &condition->words, state, now_us);
+    if (evaluator_of(condition)->prepare != NULL) {
+        anchor_on_condition(&self->anchor, &condition->selectors, state, now_us);
         const struct condition_query query = query_of(condition, self, state, now_us);
-        return judge_of(condition)->prepare(&query, self, out);
+        return evaluator_of(condition)->prepare(&query, self, out);
     }
 
     self->checks_health = condition->kind == CONDITION_READY && health_checks(state) != NULL;
@@ -485,13 +492,14 @@ bool condition_prepare(struct condition_watch *self, const struct condition *con
 
     const struct condition_meter *meter = meter_of(state);
     const bool is_metered =
-        condition->kind == CONDITION_OUTAGE || condition->kind == CONDITION_UNSPLIT;
-    self->has_requested = is_metered && meter->request != NULL && meter->request(state, out);
-    return self->has_requested;
+        condition->kind == CONDITION_OUTAGE || condition->kind == CONDITION_NO_SPLIT_BRAIN;
+    self->has_requested_measurement =
+        is_metered && meter->request != NULL && meter->request(state, out);
+    return self->has_requested_measurement;
 }
 
-static void note_expected_role(struct condition_watch *self, struct node_set who,
-                               const char *role) {
+static void record_expected_role(struct condition_watch *self, struct node_set who,
+                                 const char *role) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(who, node))
             text_copy(self->expected_role[node], sizeof self->expected_role[node], role);
@@ -510,26 +518,27 @@ struct node_set condition_in_expected_role(const struct condition_watch *self,
     return found;
 }
 
-void condition_decided(struct condition_watch *self, const struct condition *condition,
-                       const struct state *state, int64_t now_us) {
-    self->refused = state->refused;
-    self->has_requested = false;
+void condition_on_decided(struct condition_watch *self, const struct condition *condition,
+                          const struct state *state, int64_t now_us) {
+    self->rejected_writes = state->rejected_writes;
+    self->has_requested_measurement = false;
     if (condition->kind == CONDITION_OUTAGE)
-        condition_forget_outages(self, now_us);
+        condition_reset_outages(self, now_us);
     if (condition->kind == CONDITION_ROLE)
-        note_expected_role(self, resolve(condition, WHO, self, state, now_us), condition->own_role);
+        record_expected_role(self, resolve(condition, WHO, self, state, now_us),
+                             condition->custom_role);
 
-    if (judge_of(condition)->decided != NULL) {
+    if (evaluator_of(condition)->on_decided != NULL) {
         const struct condition_query query = query_of(condition, self, state, now_us);
-        judge_of(condition)->decided(&query, self);
+        evaluator_of(condition)->on_decided(&query, self);
     }
 
     if (condition->kind != CONDITION_VIOLATION)
         return;
 
-    self->broken_any = count_violations(state);
+    self->total_violations = count_violations(state);
     if (condition->property != PROPERTY_COUNT)
-        self->broken[condition->property] = state->broken[condition->property];
+        self->violations[condition->property] = state->violation_counts[condition->property];
 }
 
 /* Returns the node's status.  Before its first start it counts as a follower, not as down. */
@@ -541,8 +550,8 @@ static enum node_status status_of(const struct state *state, uint8_t node, int64
  */
 static const char *role_of(const struct state *state, uint8_t node, int64_t now_us) {
     const enum node_status status = status_of(state, node, now_us);
-    const char *own = state->node[node].role_name;
-    return status == STATUS_FOLLOWER && own[0] != '\0' ? own : status_name(status);
+    const char *reported = state->node[node].role_name;
+    return status == STATUS_FOLLOWER && reported[0] != '\0' ? reported : status_name(status);
 }
 
 /* Does the node have the role that this `role` condition asks for? */
@@ -550,8 +559,8 @@ static bool has_role(const struct condition *self, const struct state *state, ui
                      int64_t now_us) {
     const enum node_status status = status_of(state, node, now_us);
     const char *role = role_of(state, node, now_us);
-    if (self->own_role[0] != '\0')
-        return text_equal(role, self->own_role);
+    if (self->custom_role[0] != '\0')
+        return text_equal(role, self->custom_role);
 
     /* The status of a follower also stands for every word that ringleader does not know. */
     if (status == STATUS_FOLLOWER)
@@ -564,13 +573,13 @@ static bool has_role(const struct condition *self, const struct state *state, ui
 static struct node_set acting_leaders(const struct condition *self,
                                       const struct condition_watch *watch,
                                       const struct state *state, int64_t now_us) {
-    const struct node_set acting = set_minus(state_awake(state), watch->anchor.stale);
-    return set_and(state_leaders(state, now_us), set_or(acting, self->who));
+    const struct node_set acting = set_minus(state_running(state), watch->anchor.stale);
+    return set_intersect(state_leaders(state, now_us), set_union(acting, self->who));
 }
 
 /* Is the node awake and the leader, with no other that is awake in the same term or a later one? */
-static bool is_unrivalled(const struct state *state, uint8_t leader, int64_t now_us) {
-    const struct node_set awake = state_awake_leaders(state, now_us);
+static bool is_sole_leader(const struct state *state, uint8_t leader, int64_t now_us) {
+    const struct node_set awake = state_running_leaders(state, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (node != leader && set_has(awake, node) &&
             state->node[node].lease_term >= state->node[leader].lease_term)
@@ -581,103 +590,103 @@ static bool is_unrivalled(const struct state *state, uint8_t leader, int64_t now
 }
 
 /* Where many lead: do all of these still, and has no side with other primaries split off? */
-static bool primaries_stay(const struct state *state, struct node_set primaries) {
+static bool are_primaries_stable(const struct state *state, struct node_set primaries) {
     const struct availability *now = &state->availability;
     return !set_is_empty(primaries) && set_is_empty(set_minus(primaries, now->leaders)) &&
-           !now->are_rivals;
+           !now->has_conflict;
 }
 
 /* Do the words of a condition against leading stand only for nodes that cannot lead, or for none?
  * Then it would hold whatever the nodes do.  A node that is named is watched whatever its role. */
-static bool is_idle_group(const struct condition *self, const struct state *state,
-                          struct node_set among) {
+static bool is_unelectable_group(const struct condition *self, const struct state *state,
+                                 struct node_set among) {
     return (self->kind == CONDITION_NO_LEADER || self->kind == CONDITION_NEVER) &&
-           self->words.who[AMONG] != 0 && set_is_empty(self->among) &&
-           set_is_empty(set_and(among, state_electable(state)));
+           self->selectors.selectors[AMONG] != 0 && set_is_empty(self->among) &&
+           set_is_empty(set_intersect(among, state_electable(state)));
 }
 
 bool condition_is_vacuous(const struct condition *self, const struct condition_watch *watch,
                           const struct state *state, int64_t now_us) {
-    if (self->kind == CONDITION_OWN)
-        return own_outlook(self, watch, state, now_us) == OUTLOOK_VACUOUS;
-    return is_idle_group(self, state, resolve(self, AMONG, watch, state, now_us));
+    if (self->kind == CONDITION_CUSTOM)
+        return custom_forecast(self, watch, state, now_us) == FORECAST_VACUOUS;
+    return is_unelectable_group(self, state, resolve(self, AMONG, watch, state, now_us));
 }
 
 /* Has the subject's meter, if it has one, caught up with the beginning of the watch? */
 static bool has_caught_up(const struct condition *self, const struct condition_watch *watch,
-                          const struct state *state, int64_t now_us, int64_t *again_us) {
+                          const struct state *state, int64_t now_us, int64_t *recheck_us) {
     if (meter_of(state)->has_caught_up == NULL)
         return true;
 
     const struct condition_query query = query_of(self, watch, state, now_us);
-    return meter_of(state)->has_caught_up(&query, watch, again_us);
+    return meter_of(state)->has_caught_up(&query, watch, recheck_us);
 }
 
 /* Has the run had a split brain, by its four numbers?  One too short to have a length counts. */
-static bool has_split(const struct summary *summary) {
-    return summary->split_brain_us > 0 || summary->goes_on[SUMMARY_SPLIT_BRAIN] ||
-           summary->is_split_timeless;
+static bool had_split_brain(const struct summary *summary) {
+    return summary->split_brain_us > 0 || summary->is_ongoing[SUMMARY_SPLIT_BRAIN] ||
+           summary->is_split_instantaneous;
 }
 
 /* Returns the longest outage since watch->outages_from_us, including one that still goes on. */
 static struct outage longest_outage(const struct condition_watch *watch, const struct state *state,
                                     int64_t now_us) {
-    if (watch->has_requested)
+    if (watch->has_requested_measurement)
         return meter_of(state)->longest_outage(state, watch->outages_from_us, now_us);
 
     const struct availability availability = state_availability(state, now_us);
 
-    /* The cluster is not down, so all outages have ended, and condition_event() has kept the
+    /* The cluster is not down, so all outages have ended, and condition_on_event() has kept the
      * longest. */
     if (!availability_is_down(&availability))
         return watch->outage;
 
-    struct outage open = availability.last_down;
-    open.from_us = time_max(open.from_us, watch->outages_from_us);
-    open.length_us = now_us - open.from_us;
-    return open.length_us > watch->outage.length_us ? open : watch->outage;
+    struct outage ongoing = availability.last_outage;
+    ongoing.from_us = time_max(ongoing.from_us, watch->outages_from_us);
+    ongoing.length_us = now_us - ongoing.from_us;
+    return ongoing.length_us > watch->outage.length_us ? ongoing : watch->outage;
 }
 
 /* Tells whether the condition is true at this instant, regardless of its span.  Sets
- * watch->again_us if time alone may change the answer at a moment that state_next_change() does
+ * watch->recheck_us if time alone may change the answer at a moment that state_next_change() does
  * not know. */
 static bool holds(const struct condition *self, struct condition_watch *watch,
                   const struct state *state, int64_t now_us) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
     const struct node_set among = resolve(self, AMONG, watch, state, now_us);
-    const struct node_set leaders = set_and(among, state_leaders(state, now_us));
+    const struct node_set leaders = set_intersect(among, state_leaders(state, now_us));
     const int64_t limit_us = timers_duration_us(&state->elect.timers, self->limit);
     struct node_set found = SET_EMPTY;
-    watch->again_us = TIME_NEVER;
+    watch->recheck_us = TIME_NEVER;
 
     switch (self->kind) {
     case CONDITION_LEADER:
-        found = set_and(leaders, acting_leaders(self, watch, state, now_us));
-        return !set_is_empty(set_and(found, who));
+        found = set_intersect(leaders, acting_leaders(self, watch, state, now_us));
+        return !set_is_empty(set_intersect(found, who));
     case CONDITION_NO_LEADER:
         /* A list whose words stand for nobody yet, for want of a leader, proves nothing. */
-        return set_is_empty(leaders) && !is_idle_group(self, state, among);
+        return set_is_empty(leaders) && !is_unelectable_group(self, state, among);
     case CONDITION_SINGLE:
-        found = set_and(leaders, state_awake(state));
+        found = set_intersect(leaders, state_running(state));
         return !set_is_empty(found) && !state_leaders_conflict(state, found);
-    case CONDITION_UNSPLIT: {
-        if (!has_caught_up(self, watch, state, now_us, &watch->again_us))
+    case CONDITION_NO_SPLIT_BRAIN: {
+        if (!has_caught_up(self, watch, state, now_us, &watch->recheck_us))
             return false;
 
         const struct summary summary = summary_of(state, now_us);
-        return summary.split_brain_us == 0 && !has_split(&summary);
+        return summary.split_brain_us == 0 && !had_split_brain(&summary);
     }
     case CONDITION_NEVER:
         return set_is_empty(leaders); /* its words may mean nobody yet, but not at its end */
     case CONDITION_STABLE:
         if (state->has_many_leaders)
-            return primaries_stay(state, watch->primaries);
-        return watch->leader != NODE_NONE && is_unrivalled(state, watch->leader, now_us);
+            return are_primaries_stable(state, watch->primaries);
+        return watch->leader != NODE_NONE && is_sole_leader(state, watch->leader, now_us);
     case CONDITION_AGREEMENT:
-        return agreement_holds(state, among, now_us, &watch->again_us) &&
-               set_is_empty(agreement_strays(state, among, self->among, now_us));
+        return agreement_holds(state, among, now_us, &watch->recheck_us) &&
+               set_is_empty(agreement_dissenting_non_voters(state, among, self->among, now_us));
     case CONDITION_READY:
-        return recovery_is_ready(state, who, now_us, &watch->again_us);
+        return recovery_is_ready(state, who, now_us, &watch->recheck_us);
     case CONDITION_ROLE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             if (set_has(who, node) && !has_role(self, state, node, now_us))
@@ -688,53 +697,53 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
             const uint32_t term = term_number(state->node[node].term);
             /* The term of a node that is starting is still that of its last life. */
-            const bool starts = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
-            if (set_has(who, node) && term != TERM_NONE && term >= self->term && !starts)
+            const bool is_starting = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
+            if (set_has(who, node) && term != TERM_NONE && term >= self->term && !is_starting)
                 found = set_with(found, node);
         }
 
         /* With WHO, each of them must have reached the term; without it, any node will do. */
-        return !set_is_empty(found) && (!is_given(self, WHO) || set_equal(found, who));
+        return !set_is_empty(found) && (!is_specified(self, WHO) || set_equal(found, who));
     case CONDITION_LEASE:
         for (uint8_t node = 0; node < state->elect.nodes; node++) {
-            const int64_t lease_us = state->node[node].lease_us;
+            const int64_t lease_us = state->node[node].lease_until_us;
             if (lease_us == TIME_PAST || lease_us == TIME_NEVER)
                 continue; /* it has no lease, or one without an end */
             if (lease_us - now_us < limit_us)
                 return true;
 
             /* The first moment at which less than the limit is left of this lease. */
-            watch->again_us = time_min(watch->again_us, lease_us - limit_us + 1);
+            watch->recheck_us = time_min(watch->recheck_us, lease_us - limit_us + 1);
         }
         return false;
     case CONDITION_VIOLATION:
         if (self->property == PROPERTY_COUNT)
-            return count_violations(state) > watch->broken_any;
-        return state->broken[self->property] > watch->broken[self->property];
+            return count_violations(state) > watch->total_violations;
+        return state->violation_counts[self->property] > watch->violations[self->property];
     case CONDITION_WRITE_REFUSED:
-        return state->refused > watch->refused;
+        return state->rejected_writes > watch->rejected_writes;
     case CONDITION_OUTAGE: {
-        if (!has_caught_up(self, watch, state, now_us, &watch->again_us))
+        if (!has_caught_up(self, watch, state, now_us, &watch->recheck_us))
             return false;
-        if (watch->has_requested)
+        if (watch->has_requested_measurement)
             return longest_outage(watch, state, now_us).length_us < limit_us;
 
         const struct availability current = state_availability(state, now_us);
-        if (!set_is_empty(current.able))
+        if (!set_is_empty(current.serving))
             return watch->outage.length_us < limit_us;
         if (!availability_is_down(&current)) {
-            watch->again_us = state_first_leader_due_us(state, limit_us);
+            watch->recheck_us = state_first_leader_due_us(state, limit_us);
             return false;
         }
 
         /* The outage goes on, and may yet become too long. */
-        watch->again_us =
-            time_plus(time_max(current.last_down.from_us, watch->outages_from_us), limit_us);
+        watch->recheck_us =
+            time_plus(time_max(current.last_outage.from_us, watch->outages_from_us), limit_us);
         return false;
     }
-    case CONDITION_OWN: {
+    case CONDITION_CUSTOM: {
         const struct condition_query query = query_of(self, watch, state, now_us);
-        return judge_of(self)->holds(&query, watch);
+        return evaluator_of(self)->holds(&query, watch);
     }
     case CONDITION_NONE:
         break;
@@ -746,29 +755,29 @@ static bool holds(const struct condition *self, struct condition_watch *watch,
 /* Returns until when it may be only old or assumed reports that make the condition true, or
  * TIME_PAST.  Polled roles are those from before a fault until the nodes are asked again.  A
  * program that starts is assumed to be a follower in its old term until it answers. */
-static int64_t doubtful_until_us(const struct condition *self, const struct state *state,
-                                 int64_t now_us) {
+static int64_t stale_until_us(const struct condition *self, const struct state *state,
+                              int64_t now_us) {
     const struct subject *subject = state->subject;
-    const bool is_reported = self->kind == CONDITION_ROLE && !asks_for(self, STATUS_DOWN) &&
-                             !asks_for(self, STATUS_PAUSED);
+    const bool is_reported = self->kind == CONDITION_ROLE && !expects_status(self, STATUS_DOWN) &&
+                             !expects_status(self, STATUS_PAUSED);
     if (subject->is_polled) {
-        const bool rests_on_roles = is_reported || self->kind == CONDITION_LEADER ||
-                                    self->kind == CONDITION_AGREEMENT ||
-                                    self->kind == CONDITION_READY || self->kind == CONDITION_SINGLE;
-        return rests_on_roles ? state->disturbed_us + FRESH_ROLES_US : TIME_PAST;
+        const bool depends_on_roles =
+            is_reported || self->kind == CONDITION_LEADER || self->kind == CONDITION_AGREEMENT ||
+            self->kind == CONDITION_READY || self->kind == CONDITION_SINGLE;
+        return depends_on_roles ? state->disturbed_us + FRESH_ROLES_US : TIME_PAST;
     }
 
     if (!subject->speaks_node_protocol)
         return TIME_PAST;
-    if (self->kind == CONDITION_AGREEMENT && !set_is_empty(state_silent(state, now_us)))
-        return state->disturbed_us + state_news_us(state);
-    if (!asks_for(self, STATUS_FOLLOWER) && self->kind != CONDITION_TERM)
+    if (self->kind == CONDITION_AGREEMENT && !set_is_empty(state_non_reporting(state, now_us)))
+        return state->disturbed_us + state_propagation_us(state);
+    if (!expects_status(self, STATUS_FOLLOWER) && self->kind != CONDITION_TERM)
         return TIME_PAST;
 
-    int64_t started_us = 0;
+    int64_t last_start_us = 0;
     for (uint8_t node = 0; node < state->elect.nodes; node++)
-        started_us = time_max(started_us, state->node[node].revived_us);
-    return started_us + state_news_us(state);
+        last_start_us = time_max(last_start_us, state->node[node].revived_us);
+    return last_start_us + state_propagation_us(state);
 }
 
 /* Returns when the condition comes true if it goes on holding, or TIME_NEVER if it does not hold.
@@ -776,41 +785,41 @@ static int64_t doubtful_until_us(const struct condition *self, const struct stat
  * allows. */
 static int64_t due_us(const struct condition *self, const struct condition_watch *watch,
                       const struct state *state, int64_t now_us) {
-    const int64_t span_us = condition_span_us(self, state);
+    const int64_t duration_us = condition_duration_us(self, state);
     if (condition_is_endless(self))
         return TIME_NEVER;
-    if (self->lasting)
-        return time_plus(watch->since_us, span_us);
-    if (watch->since_us != watch->begun_us)
+    if (self->is_sustained)
+        return time_plus(watch->since_us, duration_us);
+    if (watch->since_us != watch->started_us)
         return watch->since_us;
 
-    const int64_t fresh_us = doubtful_until_us(self, state, now_us);
-    return time_max(watch->since_us, time_min(fresh_us, watch->begun_us + span_us));
+    const int64_t fresh_us = stale_until_us(self, state, now_us);
+    return time_max(watch->since_us, time_min(fresh_us, watch->started_us + duration_us));
 }
 
 /* Returns the nodes of a `ready` that fail the subject's check.  Requires watch->checks_health. */
 static struct node_set unhealthy(const struct condition *self, const struct condition_watch *watch,
                                  const struct state *state, int64_t now_us) {
     return health_checks(state)->unhealthy(state, resolve(self, WHO, watch, state, now_us),
-                                           watch->begun_us, now_us);
+                                           watch->started_us, now_us);
 }
 
-int64_t condition_look(struct condition_watch *self, const struct condition *condition,
+int64_t condition_poll(struct condition_watch *self, const struct condition *condition,
                        const struct state *state, int64_t now_us) {
-    anchor_settle(&self->anchor, &condition->words, state, now_us);
-    if (judge_of(condition)->look != NULL) {
+    anchor_on_condition(&self->anchor, &condition->selectors, state, now_us);
+    if (evaluator_of(condition)->poll != NULL) {
         const struct condition_query query = query_of(condition, self, state, now_us);
-        return judge_of(condition)->look(&query, self);
+        return evaluator_of(condition)->poll(&query, self);
     }
 
     /* Were `follower` chosen anew all the time, no follower could ever be seen to lead. */
-    if (condition->lasting && set_is_empty(self->follower)) {
-        const struct who_context context = context_of(self, state, now_us);
-        self->follower = who_nodes(&context, 1u << WHO_FOLLOWER);
+    if (condition->is_sustained && set_is_empty(self->follower)) {
+        const struct selector_context context = context_of(self, state, now_us);
+        self->follower = selectors_resolve(&context, 1u << SELECTOR_FOLLOWER);
     }
 
-    if (self->begun_us == TIME_NEVER)
-        self->begun_us = now_us;
+    if (self->started_us == TIME_NEVER)
+        self->started_us = now_us;
 
     /* It has held from since_us until now, so a stretch that is complete by now counts even if the
      * condition has just become false.  Otherwise a new stretch may begin, with the current
@@ -830,21 +839,23 @@ int64_t condition_look(struct condition_watch *self, const struct condition *con
     if (true_us <= now_us)
         return true_us;
 
-    self->again_us = time_min(self->again_us, true_us);
+    self->recheck_us = time_min(self->recheck_us, true_us);
     return TIME_NEVER;
 }
 
-bool condition_is_lost(const struct condition_watch *self, const struct condition *condition,
-                       const struct state *state, int64_t now_us) {
-    if (condition->kind == CONDITION_OWN)
-        return own_outlook(condition, self, state, now_us) == OUTLOOK_LOST;
-    if (condition->kind == CONDITION_UNSPLIT) {
-        int64_t again_us;
+bool condition_is_unsatisfiable(const struct condition_watch *self,
+                                const struct condition *condition, const struct state *state,
+                                int64_t now_us) {
+    if (condition->kind == CONDITION_CUSTOM)
+        return custom_forecast(condition, self, state, now_us) == FORECAST_FAILED;
+    if (condition->kind == CONDITION_NO_SPLIT_BRAIN) {
+        int64_t recheck_us;
         const struct summary summary = summary_of(state, now_us);
-        return has_split(&summary) ||
+        return had_split_brain(&summary) ||
                (summary.split_brain_us == SUMMARY_UNMEASURED &&
                 summary.leadership != LEADERSHIP_NEVER &&
-                (!self->has_requested || has_caught_up(condition, self, state, now_us, &again_us)));
+                (!self->has_requested_measurement ||
+                 has_caught_up(condition, self, state, now_us, &recheck_us)));
     }
     if (condition->kind != CONDITION_OUTAGE)
         return false;
@@ -854,10 +865,10 @@ bool condition_is_lost(const struct condition_watch *self, const struct conditio
            now_us >= state_first_leader_due_us(state, limit_us);
 }
 
-int64_t condition_again_us(const struct condition_watch *self, const struct state *state,
-                           int64_t now_us) {
+int64_t condition_recheck_us(const struct condition_watch *self, const struct state *state,
+                             int64_t now_us) {
     const int64_t change_us = state_next_change(state, now_us);
-    return self->again_us > now_us ? time_min(self->again_us, change_us) : change_us;
+    return self->recheck_us > now_us ? time_min(self->recheck_us, change_us) : change_us;
 }
 
 /* ---- why not? -------------------------------------------------------------------------------- */
@@ -865,7 +876,7 @@ int64_t condition_again_us(const struct condition_watch *self, const struct stat
 /* Does one of these nodes lead although it does not reach a majority? */
 static bool leads_in_minority(const struct state *state, struct node_set nodes, int64_t now_us) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (set_has(nodes, node) && state_leads(state, node, now_us) &&
+        if (set_has(nodes, node) && state_is_leader(state, node, now_us) &&
             !state_is_majority(state, state_component(state, node)))
             return true;
     }
@@ -880,44 +891,45 @@ static bool needs_broken_node(const struct condition *self, const struct conditi
         return false;
 
     const struct node_set broken = health_checks(state)->broken(state, now_us);
-    const struct node_set named = set_and(resolve(self, WHO, watch, state, now_us),
-                                          resolve(self, AMONG, watch, state, now_us));
-    const bool has_broken = !set_is_empty(set_and(named, broken));
+    const struct node_set named = set_intersect(resolve(self, WHO, watch, state, now_us),
+                                                resolve(self, AMONG, watch, state, now_us));
+    const bool has_broken = !set_is_empty(set_intersect(named, broken));
     if (self->kind == CONDITION_LEADER)
         return has_broken && set_is_empty(set_minus(named, broken));
     return has_broken && (self->kind == CONDITION_READY || self->kind == CONDITION_ROLE ||
                           self->kind == CONDITION_AGREEMENT);
 }
 
-struct condition_span condition_failed_span(const struct condition *self,
-                                            const struct condition_watch *watch,
-                                            const struct state *state, int64_t from_us,
-                                            int64_t now_us) {
-    const struct condition_span timeless = { .lacks_leader = false };
-    const bool lacks_leader = self->kind == CONDITION_NONE || condition_has(self, NEEDS_LEADER);
-    const enum condition_outlook outlook = own_outlook(self, watch, state, now_us);
-    if (outlook == OUTLOOK_FAILING || outlook == OUTLOOK_LOST ||
+struct condition_interval condition_failure_interval(const struct condition *self,
+                                                     const struct condition_watch *watch,
+                                                     const struct state *state, int64_t from_us,
+                                                     int64_t now_us) {
+    const struct condition_interval not_timing_related = { .needs_leader = false };
+    const bool needs_leader = self->kind == CONDITION_NONE || condition_has(self, NEEDS_LEADER);
+    const enum condition_forecast forecast = custom_forecast(self, watch, state, now_us);
+    if (forecast == FORECAST_FAILING || forecast == FORECAST_FAILED ||
         needs_broken_node(self, watch, state, now_us))
-        return timeless;
-    if (self->kind == CONDITION_UNSPLIT && condition_is_lost(watch, self, state, now_us))
-        return timeless;
+        return not_timing_related;
+    if (self->kind == CONDITION_NO_SPLIT_BRAIN &&
+        condition_is_unsatisfiable(watch, self, state, now_us))
+        return not_timing_related;
 
     /* Slowness can cause an election, but cannot let a minority win it. */
     if (self->kind == CONDITION_NEVER &&
         leads_in_minority(state, resolve(self, AMONG, watch, state, now_us), now_us))
-        return timeless;
+        return not_timing_related;
 
     if (self->kind == CONDITION_OUTAGE) {
         const struct outage outage = longest_outage(watch, state, now_us);
         const int64_t limit_us = timers_duration_us(&state->elect.timers, self->limit);
         if (outage.length_us >= limit_us)
-            return (struct condition_span){ outage.from_us, outage.from_us + limit_us, true };
+            return (struct condition_interval){ outage.from_us, outage.from_us + limit_us, true };
     }
 
     /* What had to last was broken by something of the last moments, not of all that time. */
-    if (self->lasting)
+    if (self->is_sustained)
         from_us = time_max(now_us - state->elect.timers.vote_timeout_us, 0);
-    return (struct condition_span){ time_min(from_us, now_us - 1), now_us, lacks_leader };
+    return (struct condition_interval){ time_min(from_us, now_us - 1), now_us, needs_leader };
 }
 
 /* Adds who leads, and in which term. */
@@ -942,22 +954,23 @@ static void explain_leader(const struct condition *self, const struct condition_
     const struct anchor *anchor = &watch->anchor;
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set among = resolve(self, AMONG, watch, state, now_us);
-    const struct node_set stale = set_and(set_and(leaders, among), anchor->stale);
+    const struct node_set stale = set_intersect(set_intersect(leaders, among), anchor->stale);
     if (!set_is_empty(stale))
         text_addf(out, "; %s led already before the fault", short_set(stale).data);
 
     const uint8_t old = set_first(set_minus(anchor->node, among));
-    if (self->words.who[AMONG] == 0 || old == NODE_NONE || !anchor->is_deposed ||
-        set_is_empty(set_and(among, state_electable(state))))
+    if (self->selectors.selectors[AMONG] == 0 || old == NODE_NONE || !anchor->is_deposed ||
+        set_is_empty(set_intersect(among, state_electable(state))))
         return;
 
     /* A polled new leader is often seen to give way before the old one is seen to lead. */
-    const bool has_given_way = self->lasting && set_is_empty(leaders) && now_us > watch->begun_us &&
-                               state->node[old].live && state->node[old].revived_us != TIME_PAST;
+    const bool has_stepped_down = self->is_sustained && set_is_empty(leaders) &&
+                                  now_us > watch->started_us && state->node[old].live &&
+                                  state->node[old].revived_us != TIME_PAST;
     if (set_has(leaders, old))
         text_add(out, "; the old leader has taken the lead back, which is right only where "
                       "preemption is intended");
-    else if (has_given_way)
+    else if (has_stepped_down)
         text_addf(
             out,
             "; the new leader gave up after the old leader %s had returned, as with preemption",
@@ -976,45 +989,46 @@ static void add_unhealthy(const struct state *state, struct node_set nodes, int6
 }
 
 /* Does the condition have a list of nodes that is empty, like `others` before the first leader? */
-static bool means_nobody(struct node_set who, struct node_set among) {
+static bool has_empty_list(struct node_set who, struct node_set among) {
     return set_is_empty(who) || set_is_empty(among);
 }
 
-void condition_explain(const struct condition *self, const struct condition_watch *watch, bool met,
-                       const struct state *state, int64_t now_us, struct text *out) {
+void condition_explain(const struct condition *self, const struct condition_watch *watch,
+                       bool is_met, const struct state *state, int64_t now_us, struct text *out) {
     const struct node_set who = resolve(self, WHO, watch, state, now_us);
     const struct node_set among = resolve(self, AMONG, watch, state, now_us);
     const struct node_set leaders = state_leaders(state, now_us);
-    const struct who_context context = context_of(watch, state, now_us);
-    if (met && self->kind == CONDITION_AGREEMENT)
+    const struct selector_context context = context_of(watch, state, now_us);
+    if (is_met && self->kind == CONDITION_AGREEMENT)
         agreement_add_caveat(state, among, now_us, out);
-    if (met)
+    if (is_met)
         return;
 
     const struct condition_query query = query_of(self, watch, state, now_us);
-    const struct condition_judge *judge = judge_of(self);
-    if (judge->explain != NULL && condition_has(self, EXPLAINS_ITSELF)) {
+    const struct condition_evaluator *evaluator = evaluator_of(self);
+    if (evaluator->explain != NULL && condition_has(self, HAS_CUSTOM_EXPLANATION)) {
         text_add(out, " (");
-        judge->explain(&query, watch, out);
+        evaluator->explain(&query, watch, out);
         text_add_char(out, ')');
         return;
     }
 
-    if (means_nobody(who, among) && set_is_empty(watch->anchor.node)) {
+    if (has_empty_list(who, among) && set_is_empty(watch->anchor.node)) {
         text_add(out, " (words like `others` stand for no node until there has been a leader)");
         return;
     }
 
     text_add(out, " (");
     describe_leaders(state, now_us, out);
-    if (means_nobody(who, among))
+    if (has_empty_list(who, among))
         text_addf(out, "; its words stand for no node%s",
-                  who_lacks_minority(&context, &self->words) ? WHO_NO_MINORITY : "");
-    else if (is_idle_group(self, state, among))
+                  selectors_have_empty_minority(&context, &self->selectors) ? NO_MINORITY_HINT
+                                                                            : "");
+    else if (is_unelectable_group(self, state, among))
         text_addf(out, "; this tests nothing, as %s cannot lead", short_names(among).data);
     if (self->kind == CONDITION_AGREEMENT)
         agreement_add_reasons(state, among, now_us, out);
-    agreement_add_strays(state, among, self->among, now_us, out);
+    agreement_add_dissenting_non_voters(state, among, self->among, now_us, out);
     if (self->kind == CONDITION_LEADER)
         explain_leader(self, watch, state, now_us, out);
 
@@ -1024,18 +1038,19 @@ void condition_explain(const struct condition *self, const struct condition_watc
         recovery_add_unready(state, who, now_us, out);
     else if (health_checks(state) != NULL &&
              (self->kind == CONDITION_ROLE || condition_has(self, NEEDS_LEADER)))
-        add_unhealthy(
-            state,
-            set_and(set_and(who, state_awake(state)), health_checks(state)->broken(state, now_us)),
-            now_us, out);
-    if (judge->explain != NULL && !means_nobody(who, among))
-        judge->explain(&query, watch, out);
+        add_unhealthy(state,
+                      set_intersect(set_intersect(who, state_running(state)),
+                                    health_checks(state)->broken(state, now_us)),
+                      now_us, out);
+    if (evaluator->explain != NULL && !has_empty_list(who, among))
+        evaluator->explain(&query, watch, out);
 
-    if (self->kind == CONDITION_UNSPLIT && condition_is_lost(watch, self, state, now_us)) {
+    if (self->kind == CONDITION_NO_SPLIT_BRAIN &&
+        condition_is_unsatisfiable(watch, self, state, now_us)) {
         const struct summary summary = summary_of(state, now_us);
         text_add(out, "; ");
-        summary_describe_number(&summary, SUMMARY_SPLIT_BRAIN, out);
-    } else if (watch->has_requested) {
+        summary_describe_metric(&summary, SUMMARY_SPLIT_BRAIN, out);
+    } else if (watch->has_requested_measurement) {
         meter_of(state)->explain(&query, watch, out);
     }
 
@@ -1050,15 +1065,16 @@ void condition_explain(const struct condition *self, const struct condition_watc
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct state_node *node_state = &state->node[node];
         const char *name = node_name(node);
-        const bool starts = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
+        const bool is_starting = text_equal(role_of(state, node, now_us), ROLE_NAME_STARTING);
         if (!set_has(who, node))
             continue;
         if (self->kind == CONDITION_LEASE && set_has(leaders, node) &&
-            node_state->lease_us != TIME_NEVER)
-            text_addf(out, "; its lease lasts %s", short_time(node_state->lease_us - now_us).data);
+            node_state->lease_until_us != TIME_NEVER)
+            text_addf(out, "; its lease lasts %s",
+                      short_time(node_state->lease_until_us - now_us).data);
         else if (self->kind == CONDITION_LEASE && set_has(leaders, node))
             text_add(out, "; it reports no lease");
-        else if (self->kind == CONDITION_ROLE || (self->kind == CONDITION_TERM && starts))
+        else if (self->kind == CONDITION_ROLE || (self->kind == CONDITION_TERM && is_starting))
             text_addf(out, "; %s is %s", name, role_of(state, node, now_us));
         else if (self->kind == CONDITION_TERM && node_state->term == TERM_NONE)
             text_addf(out, "; %s reports no term", name);

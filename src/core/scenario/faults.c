@@ -12,14 +12,15 @@
 /* The weights favour what has found mistakes soonest in elections of several kinds: a node that is
  * paused while its messages wait comes back later with what was true before.  A change of rows,
  * order or weights changes the faults of every seed. */
-static const struct fault_form common[] = {
+static const struct fault_template common[] = {
     { "kill", "kill {target}", "revive all", .family = FAMILY_RESTART,
-      .traits = TRAIT_DEPOSES | TRAIT_MAY_LAST | TRAIT_MILD, .turn_weight = { 1, 2 } },
+      .traits = TRAIT_DEPOSES | TRAIT_REPAIR_OPTIONAL | TRAIT_MILD, .turn_weight = { 1, 2 } },
     { "crash", "crash {target}", "revive all", .family = FAMILY_RESTART,
-      .traits = TRAIT_DEPOSES | TRAIT_REAL,
-      .meaning = "kill -9 of its processes; its peers are told" },
+      .traits = TRAIT_DEPOSES | TRAIT_REAL_TIME,
+      .description = "kill -9 of its processes; its peers are told" },
     { "shutdown", "shutdown {target}", "revive all", .family = FAMILY_RESTART,
-      .traits = TRAIT_DEPOSES | TRAIT_REAL, .meaning = "a graceful shutdown, with SIGTERM" },
+      .traits = TRAIT_DEPOSES | TRAIT_REAL_TIME,
+      .description = "a graceful shutdown, with SIGTERM" },
     { "restart", "kill {target}", "revive all", .family = FAMILY_RESTART,
       .traits = TRAIT_SIMULATED | TRAIT_BRIEF, .turn_weight = { 2, 1 },
       .companion_weight = { 8, 44 } },
@@ -27,87 +28,93 @@ static const struct fault_form common[] = {
       .traits = TRAIT_PROGRAMS, .turn_weight = { 1, 0 }, .companion_weight = { 32, 3 } },
 
     { "isolate", "isolate {target}", "heal", .family = FAMILY_PARTITION,
-      .traits = TRAIT_DEPOSES | TRAIT_MAY_LAST, .turn_weight = { 2, 3 } },
+      .traits = TRAIT_DEPOSES | TRAIT_REPAIR_OPTIONAL, .turn_weight = { 2, 3 } },
     { "unplug", "unplug {target}", "heal", .family = FAMILY_PARTITION,
-      .traits = TRAIT_DEPOSES | TRAIT_REAL, .meaning = "its cable is pulled: eth0 has no carrier" },
+      .traits = TRAIT_DEPOSES | TRAIT_REAL_TIME,
+      .description = "its cable is pulled: eth0 has no carrier" },
     { "cut-outbound", "cut {target} > all", "heal", .family = FAMILY_PARTITION,
-      .traits = TRAIT_MAY_LAST | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
+      .traits = TRAIT_REPAIR_OPTIONAL | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
     { "cut-inbound", "cut all > {target}", "heal", .family = FAMILY_PARTITION,
-      .traits = TRAIT_MAY_LAST | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
+      .traits = TRAIT_REPAIR_OPTIONAL | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
     { "minority", "partition minority | majority", "heal", .family = FAMILY_PARTITION,
-      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST, .peers_min = 3, .turn_weight = { 10, 12 } },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_REPAIR_OPTIONAL, .min_peers = 3,
+      .turn_weight = { 10, 12 } },
     /* Of four nodes, this is the even split. */
     { "pair", "partition {target} next", "heal", .family = FAMILY_PARTITION,
-      .traits = TRAIT_SIMULATED | TRAIT_MAY_LAST, .turn_weight = { 4, 6 } },
+      .traits = TRAIT_SIMULATED | TRAIT_REPAIR_OPTIONAL, .turn_weight = { 4, 6 } },
 
     { "pause", "pause {target}", "resume all", .family = FAMILY_PAUSE, .traits = TRAIT_DEPOSES,
       .turn_weight = { 10, 6 }, .companion_weight = { 1, 1 } },
 
     /* Names reach the links for which there are no words, and many systems break ties by them. */
     { "cut-next", "cut leader next", "heal", .family = FAMILY_LINK,
-      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST, .peers_min = 2, .turn_weight = { 1, 1 },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_REPAIR_OPTIONAL, .min_peers = 2, .turn_weight = { 1, 1 },
       .companion_weight = { 2, 2 } },
     { "cut-link", "cut {from} {to}", "heal", .family = FAMILY_LINK,
-      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST, .turn_weight = { 5, 1 },
-      .meaning = "one link fails: cut A B, or cut A > B for one direction",
-      .offer = "cut {target} " },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_REPAIR_OPTIONAL, .turn_weight = { 5, 1 },
+      .description = "one link fails: cut A B, or cut A > B for one direction",
+      .menu_command = "cut {target} " },
     { "cut-one-way", "cut {from} > {to}", "heal", .family = FAMILY_LINK,
-      .traits = TRAIT_UNAIMED | TRAIT_MAY_LAST | TRAIT_ONE_WAY, .turn_weight = { 1, 1 } },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_REPAIR_OPTIONAL | TRAIT_ONE_WAY,
+      .turn_weight = { 1, 1 } },
 
     { "resign", "resign leader", "", .family = FAMILY_SWITCHOVER,
-      .traits = TRAIT_UNAIMED | TRAIT_MILD, .turn_weight = { 0, 4 }, .companion_weight = { 14, 32 },
-      .meaning = "the leader hands over, without a timeout", .offer = "resign {leader}" },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_MILD, .turn_weight = { 0, 4 },
+      .companion_weight = { 14, 32 }, .description = "the leader hands over, without a timeout",
+      .menu_command = "resign {leader}" },
 
     { "delay", "delay 0.2P {target} > all", "delay 0ms", .family = FAMILY_NETWORK,
       .traits = TRAIT_NOT_ALL, .turn_weight = { 1, 1 },
-      .meaning = "all links: each message takes longer", .offer = "delay 250ms" },
+      .description = "all links: each message takes longer", .menu_command = "delay 250ms" },
     { "loss", "loss 30 {target} > all", "loss 0", .family = FAMILY_NETWORK, .traits = TRAIT_NOT_ALL,
-      .turn_weight = { 1, 1 }, .meaning = "all links: 10% of the messages are lost",
-      .offer = "loss 10" },
+      .turn_weight = { 1, 1 }, .description = "all links: 10% of the messages are lost",
+      .menu_command = "loss 10" },
     { "duplicate", "duplicate 30 {target} > all", "duplicate 0", .family = FAMILY_NETWORK,
-      .traits = TRAIT_NOT_ALL, .meaning = "all links: 10% arrive twice", .offer = "duplicate 10" },
+      .traits = TRAIT_NOT_ALL, .description = "all links: 10% arrive twice",
+      .menu_command = "duplicate 10" },
     { "reorder", "reorder 30 {target} > all", "reorder 0", .family = FAMILY_NETWORK,
-      .traits = TRAIT_NOT_ALL, .turn_weight = { 1, 1 }, .meaning = "all links: 10% are overtaken",
-      .offer = "reorder 10" },
+      .traits = TRAIT_NOT_ALL, .turn_weight = { 1, 1 },
+      .description = "all links: 10% are overtaken", .menu_command = "reorder 10" },
     { "duplicate-all", "duplicate 100", "duplicate 0", .family = FAMILY_NETWORK,
-      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED, .companion_weight = { 24, 2 } },
+      .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET, .companion_weight = { 24, 2 } },
     { "loss-inbound", "loss 70 all > {target}", "loss 0", .family = FAMILY_NETWORK,
       .traits = TRAIT_SIMULATED | TRAIT_NOT_ALL, .turn_weight = { 1, 1 } },
     { "delay-inbound", "delay 0.5P all > {target}", "delay 0ms", .family = FAMILY_NETWORK,
       .traits = TRAIT_SIMULATED | TRAIT_NOT_ALL, .turn_weight = { 2, 7 } },
     { "slow-links", "delay 0.1P", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED },
+      .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET },
     { "slower-links", "delay 0.25P", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED },
+      .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET },
     { "lossy-links", "loss 15\nreorder 30", "loss 0\nreorder 0", .family = FAMILY_NETWORK,
-      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED },
+      .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET },
     /* What is sent meanwhile is overtaken by all that follows it. */
     { "overtaking", "delay 1.5P\nreorder 100", "delay 0ms\nreorder 0", .family = FAMILY_NETWORK,
       .traits = TRAIT_SIMULATED | TRAIT_BRIEF, .companion_weight = { 2, 2 } },
 
     { "hung-disk", "disk {target} hangs", "disk all works", .family = FAMILY_DISK,
       .turn_weight = { 1, 1 }, .companion_weight = { 2, 2 },
-      .meaning = "each sync to its disk waits" },
+      .description = "each sync to its disk waits" },
     { "slow-disk", "disk {target} slow 1s", "disk all works", .family = FAMILY_DISK,
-      .meaning = "each sync to its disk takes a second" },
+      .description = "each sync to its disk takes a second" },
     { "full-disk", "disk {target} full", "disk all works\nrevive all", .family = FAMILY_DISK,
       .traits = TRAIT_DAMAGES, .companion_weight = { 3, 3 },
-      .meaning = "writes that need space fail" },
+      .description = "writes that need space fail" },
     { "failing-disk", "disk {target} fails", "disk all works\nrevive all", .family = FAMILY_DISK,
       .traits = TRAIT_DAMAGES, .turn_weight = { 2, 2 }, .companion_weight = { 8, 8 },
-      .meaning = "nothing can be synced to its disk" },
+      .description = "nothing can be synced to its disk" },
     { "wipe", "wipe {target}\ncrash {target}", "revive all", .family = FAMILY_WIPE,
-      .traits = TRAIT_DAMAGES, .meaning = "its next start finds an empty disk",
-      .offer = "wipe {target}" },
+      .traits = TRAIT_DAMAGES, .description = "its next start finds an empty disk",
+      .menu_command = "wipe {target}" },
     { "brief-wipe", "wipe {target}\nkill {target}", "revive all", .family = FAMILY_WIPE,
       .traits = TRAIT_DAMAGES | TRAIT_SIMULATED | TRAIT_BRIEF, .turn_weight = { 1, 1 },
       .companion_weight = { 20, 20 } },
 
     { "clock-forward", "clock {target} +{step}", "clock all resync", .family = FAMILY_CLOCK,
       .turn_weight = { 1, 1 }, .companion_weight = { 10, 10 },
-      .meaning = "its clock jumps forward" },
+      .description = "its clock jumps forward" },
     { "clock-back", "clock {target} -{step}", "clock all resync", .family = FAMILY_CLOCK,
-      .turn_weight = { 4, 4 }, .companion_weight = { 5, 5 }, .meaning = "its clock jumps back" },
+      .turn_weight = { 4, 4 }, .companion_weight = { 5, 5 },
+      .description = "its clock jumps back" },
 
     { "hold-paused", "hold {target} all\npause {target}", "heal\nresume all", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS, .turn_weight = { 24, 52 } },
@@ -123,57 +130,59 @@ static const struct fault_form common[] = {
     { "hold-deaf", "hold {target} > all\ncut all > {target}", "heal", .family = FAMILY_HOLD,
       .traits = TRAIT_PROGRAMS, .turn_weight = { 2, 2 } },
     { "hold-link", "hold {from} > {to}", "heal", .family = FAMILY_HOLD,
-      .traits = TRAIT_PROGRAMS | TRAIT_UNAIMED, .turn_weight = { 4, 1 } },
+      .traits = TRAIT_PROGRAMS | TRAIT_FIXED_TARGET, .turn_weight = { 4, 1 } },
     /* A turn that only ends the one before it. */
     { "nothing", "", "", .family = FAMILY_HOLD,
-      .traits = TRAIT_SIMULATED | TRAIT_UNAIMED | TRAIT_MILD, .turn_weight = { 3, 3 } },
+      .traits = TRAIT_SIMULATED | TRAIT_FIXED_TARGET | TRAIT_MILD, .turn_weight = { 3, 3 } },
 
     { "slow-clock", "drift all {drift}\ndrift {target} -{drift}", "drift all 0",
       .family = FAMILY_DRIFT, .traits = TRAIT_SIMULATED | TRAIT_MILD,
       .companion_weight = { 2, 2 } },
     { "fast-clock", "drift all -{drift}\ndrift {target} {drift}", "drift all 0",
       .family = FAMILY_DRIFT, .traits = TRAIT_SIMULATED | TRAIT_MILD, .companion_weight = { 1, 1 },
-      .meaning = "its clock runs 2% too fast", .offer = "drift {target} 2%" },
+      .description = "its clock runs 2% too fast", .menu_command = "drift {target} 2%" },
     { "tell", "tell {target} {message}", "", .family = FAMILY_TELL, .traits = TRAIT_PROGRAMS,
       .companion_weight = { 15, 70 } },
     { "slow-network", "delay {latency}", "delay 0ms", .family = FAMILY_LATENCY,
-      .traits = TRAIT_PROGRAMS | TRAIT_UNAIMED },
+      .traits = TRAIT_PROGRAMS | TRAIT_FIXED_TARGET },
 };
 
-const struct fault_form *fault_form_at(const struct subject *subject, int nth) {
-    const struct fault_form *own = subject_scenario_of(subject)->faults;
+const struct fault_template *fault_template_at(const struct subject *subject, int nth) {
+    const struct fault_template *custom = subject_scenario_of(subject)->faults;
     int index = (int)COUNT_OF(common);
     if (nth < index)
         return &common[nth];
 
-    for (; own != NULL && own->name != NULL; own++) {
+    for (; custom != NULL && custom->name != NULL; custom++) {
         if (index++ == nth)
-            return own;
+            return custom;
     }
 
     return NULL;
 }
 
-const struct fault_form *fault_form_named(const struct subject *subject, const char *name) {
+const struct fault_template *fault_template_by_name(const struct subject *subject,
+                                                    const char *name) {
     for (int i = 0;; i++) {
-        const struct fault_form *form = fault_form_at(subject, i);
-        REQUIRE(form != NULL);
-        if (text_equal(form->name, name))
-            return form;
+        const struct fault_template *fault = fault_template_at(subject, i);
+        REQUIRE(fault != NULL);
+        if (text_equal(fault->name, name))
+            return fault;
     }
 }
 
-bool fault_form_suits(const struct fault_form *self, const struct subject *subject) {
-    if (form_has(self, TRAIT_PROGRAMS))
+bool fault_template_applies_to(const struct fault_template *self, const struct subject *subject) {
+    if (fault_template_has(self, TRAIT_PROGRAMS))
         return subject->speaks_node_protocol;
-    return !form_has(self, subject->runs_in_real_time ? TRAIT_SIMULATED : TRAIT_REAL);
+    return !fault_template_has(self,
+                               subject->runs_in_real_time ? TRAIT_SIMULATED : TRAIT_REAL_TIME);
 }
 
 /* Returns what stands for the word in braces with which `at` begins, or NULL. */
-static const char *word_at(const struct form_words *self, const char *at) {
+static const char *param_at(const struct fault_params *self, const char *at) {
     const struct {
         const char *name, *value;
-    } words[] = {
+    } params[] = {
         { "{target}", self->target },   { "{leader}", self->leader },
         { "{from}", self->from },       { "{to}", self->to },
         { "{step}", self->step },       { "{drift}", self->drift },
@@ -181,23 +190,23 @@ static const char *word_at(const struct form_words *self, const char *at) {
         { "{latency}", self->latency },
     };
 
-    for (size_t i = 0; i < COUNT_OF(words); i++) {
-        if (text_starts(at, words[i].name))
-            return words[i].value;
+    for (size_t i = 0; i < COUNT_OF(params); i++) {
+        if (text_starts_with(at, params[i].name))
+            return params[i].value;
     }
 
     return NULL;
 }
 
-bool form_words_fill(const struct form_words *self, const char *statements, const char *separator,
-                     struct text *out) {
+bool fault_params_expand(const struct fault_params *self, const char *statements,
+                         const char *separator, struct text *out) {
     for (const char *at = statements; *at != '\0'; at++) {
         if (*at == '{') {
-            const char *word = word_at(self, at);
-            if (word == NULL)
+            const char *value = param_at(self, at);
+            if (value == NULL)
                 return false;
 
-            text_add(out, word);
+            text_add(out, value);
             at += strcspn(at, "}");
         } else if (*at == '\n') {
             text_add(out, separator);

@@ -13,14 +13,15 @@
 
 /* Returns why a follower is not ready, or NULL.  One that names no leader needs a leader all the
  * same, and the time to find it. */
-static const char *lack_of_follower(const struct state *state, uint8_t node, int64_t now_us) {
-    const bool is_silent = set_has(state_silent(state, now_us), node);
+static const char *follower_unready_reason(const struct state *state, uint8_t node,
+                                           int64_t now_us) {
+    const bool is_silent = set_has(state_non_reporting(state, now_us), node);
     const uint8_t leader =
-        is_silent ? state_leader(state, now_us) : state_acknowledged(state, node, now_us);
+        is_silent ? state_leader(state, now_us) : state_accepted_leader(state, node, now_us);
 
-    if (!set_has(state_awake_leaders(state, now_us), leader))
+    if (!set_has(state_running_leaders(state, now_us), leader))
         return "without a leader";
-    if (!set_has(agreement_in_earshot(state, leader), node))
+    if (!set_has(agreement_reachable_from(state, leader), node))
         return "out of the leader's reach";
     if (is_silent && now_us < agreement_rejoined_us(state, node))
         return "only just revived, and names no leader";
@@ -37,38 +38,39 @@ const char *recovery_unready_reason(const struct state *state, uint8_t node, int
 
     /* An old leader that comes back often leads on for a while, beside its successor. */
     if (status == STATUS_LEADER)
-        return state_leaders_conflict(state, state_awake_leaders(state, now_us))
+        return state_leaders_conflict(state, state_running_leaders(state, now_us))
                    ? "not the only leader"
                    : NULL;
-    if (agreement_means_follower(role))
-        return lack_of_follower(state, node, now_us);
+    if (agreement_is_follower_role(role))
+        return follower_unready_reason(state, node, now_us);
 
     /* A witness and its like need follow nobody.  Any other word is taken for a transition. */
-    const bool never_leads = standing_after(STANDING_FULL, role) != STANDING_FULL ||
-                             text_equal(role, kind_words[KIND_PROXY]);
+    const bool never_leads = voter_status_from_role(VOTER_STATUS_FULL, role) != VOTER_STATUS_FULL ||
+                             text_equal(role, kind_names[KIND_PROXY]);
     return never_leads && !text_equal(role, "removed") ? NULL : role;
 }
 
-bool recovery_is_ready(const struct state *state, struct node_set who, int64_t now_us,
-                       int64_t *again_us) {
-    bool is_ready = !set_is_empty(who);
+bool recovery_is_ready(const struct state *state, struct node_set nodes, int64_t now_us,
+                       int64_t *recheck_us) {
+    bool is_ready = !set_is_empty(nodes);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!set_has(who, node) || recovery_unready_reason(state, node, now_us) == NULL)
+        if (!set_has(nodes, node) || recovery_unready_reason(state, node, now_us) == NULL)
             continue;
 
         is_ready = false;
         if (agreement_rejoined_us(state, node) > now_us)
-            *again_us = time_min(*again_us, agreement_rejoined_us(state, node));
+            *recheck_us = time_min(*recheck_us, agreement_rejoined_us(state, node));
     }
 
     return is_ready;
 }
 
-void recovery_add_unready(const struct state *state, struct node_set who, int64_t now_us,
+void recovery_add_unready(const struct state *state, struct node_set nodes, int64_t now_us,
                           struct text *out) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const char *lack = set_has(who, node) ? recovery_unready_reason(state, node, now_us) : NULL;
-        if (lack != NULL)
-            text_addf(out, "; %s is %s", node_name(node), lack);
+        const char *reason =
+            set_has(nodes, node) ? recovery_unready_reason(state, node, now_us) : NULL;
+        if (reason != NULL)
+            text_addf(out, "; %s is %s", node_name(node), reason);
     }
 }

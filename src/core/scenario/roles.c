@@ -1,5 +1,5 @@
 /* Finds the words, such as `leader` and `follower`, that stand for the nodes of a command.  It
- * tries them with who_nodes(), which also resolves them when the script is played. */
+ * tries them with selectors_resolve(), which also resolves them when the script is played. */
 #include "core/scenario/roles.h"
 
 #include <stddef.h>
@@ -15,16 +15,16 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-#define WORD(who) (1u << WHO_##who)
+#define SELECTOR(who) (1u << SELECTOR_##who)
 
 /* Returns the nodes that a repair has something to do for: those that are down for `revive`, and
  * so on.  For any other command it returns none. */
-static struct node_set in_need_of(const struct command *command, const struct state *state) {
+static struct node_set nodes_to_repair(const struct command *command, const struct state *state) {
     const struct node_set live = state_live(state);
     if (command->kind == COMMAND_REVIVE)
         return state_revivable(state);
     if (command->kind == COMMAND_RESUME)
-        return set_or(set_minus(live, state_awake(state)), state_resumable(state));
+        return set_union(set_minus(live, state_running(state)), state_resumable(state));
     if (command->kind == COMMAND_PLUG)
         return state->cuts.unplugged;
     return SET_EMPTY;
@@ -36,14 +36,14 @@ static bool repairs_all(const struct command *command, const struct state *state
     if (command->kind == COMMAND_DISK)
         return command_is_repair(command) && set_is_empty(state_stuck_disks(state));
 
-    const struct node_set in_need = in_need_of(command, state);
-    return !set_is_empty(in_need) && set_is_empty(set_minus(in_need, command->who));
+    const struct node_set broken = nodes_to_repair(command, state);
+    return !set_is_empty(broken) && set_is_empty(set_minus(broken, command->nodes));
 }
 
 /* Returns the command without its names, as it stands in a script that has words for them. */
 static struct command without_names(const struct command *command) {
     struct command nameless = *command;
-    nameless.who = SET_EMPTY;
+    nameless.nodes = SET_EMPTY;
     nameless.from = nameless.to = NODE_NONE;
     for (int i = 0; i < NODES_MAX; i++)
         nameless.group[i] = SET_EMPTY;
@@ -51,68 +51,68 @@ static struct command without_names(const struct command *command) {
 }
 
 /* Returns who led and followed before the command, for a list with these nodes. */
-static struct who_context roles_before(const struct role_tracker *self, const struct state *state,
-                                       struct node_set nodes) {
-    struct who_context context = who_context_now(state, set_first(self->leader));
+static struct selector_context roles_before(const struct role_tracker *self,
+                                            const struct state *state, struct node_set nodes) {
+    struct selector_context context = selector_context_current(state, set_first(self->leader));
     context.followers = self->followers;
 
     /* In the built-in election a node's place in the ring matters.  Elsewhere one follower is as
      * good as another, so `follower` may stand for any. */
     if (!state->subject->has_known_rules)
-        context.followers = set_and(self->followers, nodes);
+        context.followers = set_intersect(self->followers, nodes);
     return context;
 }
 
-/* Will list number `list` of `words` stand for these nodes when the script is played? */
-static bool will_mean(const struct role_tracker *self, const struct command *command,
-                      const struct unresolved *words, int list, struct node_set nodes,
-                      const struct state *state) {
+/* Will list number `list` of `selectors` stand for these nodes when the script is played? */
+static bool resolves_to(const struct role_tracker *self, const struct command *command,
+                        const struct unresolved *selectors, int list, struct node_set nodes,
+                        const struct state *state) {
     const struct command nameless = without_names(command);
-    struct who_context context = roles_before(self, state, nodes);
+    struct selector_context context = roles_before(self, state, nodes);
 
     /* Many systems break ties by the order of their nodes, so it matters which link is cut. */
     if (command_affects_links(command))
         context.followers = self->followers;
 
     struct anchor anchor = self->anchor;
-    anchor_aim(&anchor, &nameless, words, state, &context);
-    anchor_apply(&anchor, &nameless, words, &context);
-    return set_equal(who_nodes(&context, words->who[list]), nodes);
+    anchor_on_command(&anchor, &nameless, selectors, state, &context);
+    anchor_adjust_context(&anchor, &nameless, selectors, &context);
+    return set_equal(selectors_resolve(&context, selectors->selectors[list]), nodes);
 }
 
 /* Returns the words that stand for these nodes of the command, or 0 if there are none. */
-static uint16_t words_for(const struct role_tracker *self, const struct command *command,
-                          const struct state *state, struct node_set nodes) {
+static uint16_t selectors_for(const struct role_tracker *self, const struct command *command,
+                              const struct state *state, struct node_set nodes) {
     static const uint16_t choices[] = {
-        WORD(ALL),
-        WORD(LEADER),
-        WORD(FOLLOWER),
-        WORD(LEADER) | WORD(FOLLOWER),
-        WORD(OTHERS),
-        WORD(MINORITY),
-        WORD(MAJORITY),
-        WORD(STORE),
-        WORD(STORE_LEADER),
-        WORD(LEADER) | WORD(STORE),
-        WORD(LEADER) | WORD(STORE_LEADER),
-        WORD(WITNESS),
-        WORD(MONITOR),
-        WORD(ARBITER),
-        WORD(PROXY),
-        WORD(LEADER) | WORD(WITNESS),
-        WORD(LEADER) | WORD(MONITOR),
-        WORD(LEADER) | WORD(ARBITER),
-        WORD(LEADER) | WORD(PROXY),
+        SELECTOR(ALL),
+        SELECTOR(LEADER),
+        SELECTOR(FOLLOWER),
+        SELECTOR(LEADER) | SELECTOR(FOLLOWER),
+        SELECTOR(OTHERS),
+        SELECTOR(MINORITY),
+        SELECTOR(MAJORITY),
+        SELECTOR(STORE),
+        SELECTOR(STORE_LEADER),
+        SELECTOR(LEADER) | SELECTOR(STORE),
+        SELECTOR(LEADER) | SELECTOR(STORE_LEADER),
+        SELECTOR(WITNESS),
+        SELECTOR(MONITOR),
+        SELECTOR(ARBITER),
+        SELECTOR(PROXY),
+        SELECTOR(LEADER) | SELECTOR(WITNESS),
+        SELECTOR(LEADER) | SELECTOR(MONITOR),
+        SELECTOR(LEADER) | SELECTOR(ARBITER),
+        SELECTOR(LEADER) | SELECTOR(PROXY),
     };
 
     /* A `wipe` may mean the leader that has been killed. */
-    const bool lacks_leader = set_is_empty(self->leader) && command->kind != COMMAND_WIPE;
+    const bool has_no_leader = set_is_empty(self->leader) && command->kind != COMMAND_WIPE;
 
     for (size_t i = 0; i < COUNT_OF(choices); i++) {
-        const struct unresolved words = { .who = { choices[i] } };
-        if (lacks_leader && who_uses(&words, WHO_LEADER_WORDS))
+        const struct unresolved selectors = { .selectors = { choices[i] } };
+        if (has_no_leader && selectors_in_use(&selectors, SELECTORS_NEED_LEADER))
             continue;
-        if (will_mean(self, command, &words, 0, nodes, state))
+        if (resolves_to(self, command, &selectors, 0, nodes, state))
             return choices[i];
     }
 
@@ -130,34 +130,36 @@ static int lists_of(const struct command *command, struct node_set out[NODES_MAX
         return 2;
     }
 
-    out[0] = command->who;
+    out[0] = command->nodes;
     for (int i = 0; i < command->group_count; i++)
         out[i] = command->group[i];
-    return command->group_count > 0 ? command->group_count : !set_is_empty(command->who);
+    return command->group_count > 0 ? command->group_count : !set_is_empty(command->nodes);
 }
 
 /* Returns the group of a partition that is best left unnamed, counted from 1, or 0.  The nodes
  * that a partition does not name form one more group.  That is the largest without the leader. */
-static uint8_t find_rest(const struct command *command, struct node_set leader, uint8_t nodes) {
+static uint8_t find_implicit_group(const struct command *command, struct node_set leader,
+                                   uint8_t nodes) {
     struct node_set named = SET_EMPTY;
-    uint8_t rest = 0;
+    uint8_t implicit_group = 0;
     for (uint8_t i = 0; i < command->group_count; i++) {
         const struct node_set group = command->group[i];
-        named = set_or(named, group);
-        if (rest == 0 || set_count(group) > set_count(command->group[rest - 1]) ||
-            (set_count(group) == set_count(command->group[rest - 1]) &&
-             set_is_empty(set_and(group, leader))))
-            rest = i + 1;
+        named = set_union(named, group);
+        if (implicit_group == 0 ||
+            set_count(group) > set_count(command->group[implicit_group - 1]) ||
+            (set_count(group) == set_count(command->group[implicit_group - 1]) &&
+             set_is_empty(set_intersect(group, leader))))
+            implicit_group = i + 1;
     }
 
-    return command->group_count > 1 && set_equal(named, set_all(nodes)) ? rest : 0;
+    return command->group_count > 1 && set_equal(named, set_all(nodes)) ? implicit_group : 0;
 }
 
-static struct unresolved words_of(const struct roles *roles) {
-    struct unresolved words = { .who = { 0 } };
+static struct unresolved selectors_of(const struct roles *roles) {
+    struct unresolved selectors = { .selectors = { 0 } };
     for (int i = 0; i < NODES_MAX; i++)
-        words.who[i] = roles->who[i];
-    return words;
+        selectors.selectors[i] = roles->selectors[i];
+    return selectors;
 }
 
 static struct roles find_roles(const struct role_tracker *self, const struct command *command,
@@ -167,7 +169,7 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
     struct node_set list[NODES_MAX];
     const int count = lists_of(command, list);
     if (repairs_all(command, state)) {
-        roles.who[0] = WORD(ALL);
+        roles.selectors[0] = SELECTOR(ALL);
         return roles;
     }
 
@@ -176,23 +178,23 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
         return by_name;
 
     uint16_t used = 0;
-    roles.rest = find_rest(command, self->leader, state->elect.nodes);
+    roles.implicit_group = find_implicit_group(command, self->leader, state->elect.nodes);
     for (int i = 0; i < count; i++) {
-        if (i + 1 == roles.rest)
+        if (i + 1 == roles.implicit_group)
             continue;
 
         /* `follower` is one node, so it cannot stand for two different ones. */
-        roles.who[i] = words_for(self, command, state, list[i]);
-        if (roles.who[i] == 0 || (roles.who[i] & used & WORD(FOLLOWER)) != 0)
+        roles.selectors[i] = selectors_for(self, command, state, list[i]);
+        if (roles.selectors[i] == 0 || (roles.selectors[i] & used & SELECTOR(FOLLOWER)) != 0)
             return by_name;
-        used |= roles.who[i];
+        used |= roles.selectors[i];
     }
 
     /* A `leader` in one list moves the anchor for the other lists, too. */
-    const struct unresolved words = words_of(&roles);
+    const struct unresolved selectors = selectors_of(&roles);
     for (int i = 0; i < count; i++) {
-        if (roles.who[i] != 0 && roles.who[i] != WORD(ALL) &&
-            !will_mean(self, command, &words, i, list[i], state))
+        if (roles.selectors[i] != 0 && roles.selectors[i] != SELECTOR(ALL) &&
+            !resolves_to(self, command, &selectors, i, list[i], state))
             return by_name;
     }
 
@@ -200,52 +202,52 @@ static struct roles find_roles(const struct role_tracker *self, const struct com
 }
 
 /* Moves the anchor as the retold command will. */
-static void follow_anchor(struct role_tracker *self, const struct roles *roles,
+static void update_anchor(struct role_tracker *self, const struct roles *roles,
                           const struct command *command, const struct state *state) {
     struct node_set list[NODES_MAX], followers = SET_EMPTY;
-    const struct unresolved words = words_of(roles);
+    const struct unresolved selectors = selectors_of(roles);
     const int count = lists_of(command, list);
-    bool has_words = false;
+    bool has_selectors = false;
     for (int i = 0; i < count; i++) {
-        has_words |= roles->who[i] != 0;
-        if ((roles->who[i] & WORD(FOLLOWER)) != 0)
+        has_selectors |= roles->selectors[i] != 0;
+        if ((roles->selectors[i] & SELECTOR(FOLLOWER)) != 0)
             followers = list[i];
     }
 
-    const struct command told = has_words ? without_names(command) : *command;
-    const struct who_context before = roles_before(self, state, followers);
-    anchor_aim(&self->anchor, &told, &words, state, &before);
+    const struct command rewritten = has_selectors ? without_names(command) : *command;
+    const struct selector_context before = roles_before(self, state, followers);
+    anchor_on_command(&self->anchor, &rewritten, &selectors, state, &before);
 }
 
-struct roles role_tracker_event(struct role_tracker *self, const struct event *event,
-                                const struct state *after) {
-    struct roles roles = { .rest = 0 };
+struct roles role_tracker_on_event(struct role_tracker *self, const struct event *event,
+                                   const struct state *after) {
+    struct roles roles = { .implicit_group = 0 };
     if (event->kind == EVENT_COMMAND) {
         roles = find_roles(self, &event->command, after);
-        follow_anchor(self, &roles, &event->command, after);
+        update_anchor(self, &roles, &event->command, after);
     }
 
-    anchor_event(&self->anchor, after);
+    anchor_on_event(&self->anchor, after);
     const uint8_t leader = anchor_leader(&self->anchor, after, event->t_us);
     self->leader = leader != NODE_NONE ? set_of(leader) : SET_EMPTY;
-    self->followers = who_followers(after, leader);
+    self->followers = selector_follower_candidates(after, leader);
     return roles;
 }
 
 void roles_print(const struct roles *self, const struct command *command,
                  const struct trace_header *header, struct text *out) {
     struct command nameless = without_names(command);
-    struct unresolved words = { .who = { 0 } };
+    struct unresolved selectors = { .selectors = { 0 } };
     int count = 0;
     for (int i = 0; i < NODES_MAX; i++) {
-        if (self->who[i] != 0)
-            words.who[count++] = self->who[i];
+        if (self->selectors[i] != 0)
+            selectors.selectors[count++] = self->selectors[i];
     }
 
     /* A command is retold as a whole or not at all, so no name is left beside the words. */
     if (count > 0 && header->engine != ENGINE_SIM) {
         nameless.group_count = command->group_count > 0 ? (uint8_t)count : 0;
-        command_print_unresolved(&nameless, &words, out);
+        command_print_unresolved(&nameless, &selectors, out);
     } else {
         command_print(command, out);
     }

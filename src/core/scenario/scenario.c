@@ -19,7 +19,7 @@
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 
-static const char *const requirement_words[] = {
+static const char *const requirement_names[] = {
 #define X(symbol, word) word,
     REQUIREMENTS(X)
 #undef X
@@ -48,24 +48,25 @@ static void add_error(struct errors *errors, uint32_t line, uint32_t column, con
 
 /* Consumes the current word if it is `word`, and tells whether it was.  Unlike with
  * reader_word(), a mismatch does not add it to the expected words that an error message lists. */
-static bool take(struct reader *in, const char *word) {
-    return reader_is(in, word) && reader_word(in, word);
+static bool consume_word(struct reader *in, const char *word) {
+    return reader_word_equals(in, word) && reader_word(in, word);
 }
 
 static bool begins_with_time(const struct reader *in) {
-    return reader_starts(in, "0123456789+-.");
+    return reader_starts_with_any(in, "0123456789+-.");
 }
 
 /* Is the line one that is played, rather than a setting or a text about the scenario? */
-static bool is_timed(const struct reader *in, const struct scenario *so_far) {
-    static const char *const before_text[] = { "beside", "demands", "needs", "requires", "suits" };
-    for (size_t i = 0; i < COUNT_OF(before_text); i++) {
-        if (reader_is(in, before_text[i]))
+static bool is_timed(const struct reader *in, const struct scenario *scenario) {
+    static const char *const untimed_keywords[] = { "beside", "demands", "needs", "requires",
+                                                    "suits" };
+    for (size_t i = 0; i < COUNT_OF(untimed_keywords); i++) {
+        if (reader_word_equals(in, untimed_keywords[i]))
             return false;
     }
 
-    return begins_with_time(in) || reader_is(in, "built-in") ||
-           statement_begins(in, so_far->count > 0);
+    return begins_with_time(in) || reader_word_equals(in, "built-in") ||
+           statement_begins(in, scenario->count > 0);
 }
 
 /* Reads `[TIME] [built-in] STATEMENT`, and appends it to the scenario's lines.  Without a time
@@ -77,11 +78,11 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
         return reader_fail_with(in, "too many timed lines: a scenario holds at most 2048");
 
     struct scenario_line *next = &out->line[out->count];
-    *next = (struct scenario_line){ .line = line, .relative = true };
-    if (begins_with_time(in) && !reader_time(in, &next->time, &next->relative))
+    *next = (struct scenario_line){ .line = line, .is_relative = true };
+    if (begins_with_time(in) && !reader_time(in, &next->time, &next->is_relative))
         return false;
 
-    next->built_in = take(in, "built-in");
+    next->is_built_in_only = consume_word(in, "built-in");
     next->column = reader_column(in);
     if (!statement_read(in, &next->statement))
         return false;
@@ -91,81 +92,84 @@ static bool read_timed(struct reader *in, uint32_t line, struct scenario *out) {
 }
 
 /* Reads `demands TEXT`.  If the line above it is one, too, it continues that text. */
-static bool read_demand(struct reader *in, uint32_t line, struct scenario *out) {
+static bool read_extra_requirement(struct reader *in, uint32_t line, struct scenario *out) {
     const bool continues =
-        out->demand_count > 0 && out->demand[out->demand_count - 1].last_line + 1 == line;
-    if (!continues && out->demand_count == DEMANDS_MAX)
+        out->extra_count > 0 && out->extras[out->extra_count - 1].last_line + 1 == line;
+    if (!continues && out->extra_count == EXTRA_REQUIREMENTS_MAX)
         return reader_fail_with(in, "too many demands: a scenario holds at most 8");
     if (!continues)
-        out->demand[out->demand_count++] = (struct demand){ .below = out->count, .line = line };
+        out->extras[out->extra_count++] =
+            (struct extra_requirement){ .first_index = out->count, .line = line };
 
-    struct demand *demand = &out->demand[out->demand_count - 1];
-    size_t length = strlen(demand->text);
-    demand->last_line = line;
-    if (continues && length + 1 < sizeof demand->text)
-        demand->text[length++] = ' ';
-    return take(in, "demands") &&
-           reader_text(in, demand->text + length, sizeof demand->text - length);
+    struct extra_requirement *extra = &out->extras[out->extra_count - 1];
+    size_t length = strlen(extra->text);
+    extra->last_line = line;
+    if (continues && length + 1 < sizeof extra->text)
+        extra->text[length++] = ' ';
+    return consume_word(in, "demands") &&
+           reader_rest_of_line(in, extra->text + length, sizeof extra->text - length);
 }
 
 /* Reads one line of the header: `program NAME`, `beside SETTINGS` (a second run to show next to
  * the first), or any other setting. */
 static bool read_header(struct reader *in, uint32_t line, struct scenario *out) {
     struct settings *header = &out->header;
-    if (!settings_have(header, SETTING_PROGRAM) && take(in, "program")) {
+    if (!settings_have(header, SETTING_PROGRAM) && consume_word(in, "program")) {
         /* Only a bare name is accepted: nothing in a file may become a command's argument.  It
          * names one of the example programs that come with ringleader, the "gallery". */
-        header->given |= SETTING_BIT(PROGRAM);
+        header->specified |= SETTING_BIT(PROGRAM);
         header->line[SETTING_PROGRAM] = line;
         out->program_column = reader_column(in);
-        return (reader_name(in, header->programs.command, NAME_BYTES) && !reader_more(in)) ||
-               reader_fail_with(in, SCENARIO_ONLY_GALLERY);
+        return (reader_file_name(in, header->programs.command, NAME_BYTES) &&
+                !reader_has_word(in)) ||
+               reader_fail_with(in, SCENARIO_ONLY_EXAMPLES);
     }
 
-    if (out->beside_line > 0 && reader_is(in, "beside"))
+    if (out->comparison_line > 0 && reader_word_equals(in, "beside"))
         return reader_fail_with(in, "`beside` is given twice");
-    if (!take(in, "beside"))
+    if (!consume_word(in, "beside"))
         return settings_read(header, in, line);
 
-    out->beside_line = line;
-    out->beside_column = reader_column(in);
-    return reader_text(in, out->beside, sizeof out->beside);
+    out->comparison_line = line;
+    out->comparison_column = reader_column(in);
+    return reader_rest_of_line(in, out->comparison, sizeof out->comparison);
 }
 
 /* Reads the words after `requires`. */
 static bool read_requirements(struct reader *in, uint32_t line, struct scenario *out) {
     do {
-        const int requirement = reader_choice(in, requirement_words, REQUIREMENT_COUNT);
+        const int requirement = reader_choice(in, requirement_names, REQUIREMENT_COUNT);
         if (requirement < 0)
             return false;
         out->requires_line[requirement] = line;
-    } while (reader_more(in));
+    } while (reader_has_word(in));
 
     return true;
 }
 
 /* Reads a line that is not timed: `demands`, `requires`, `needs`,
- * `suits`, or a line of the header.  `late` says that a timed line has come before it, which only
- * the header forbids.  `needs` says what the scenario needs of the built-in election, and `suits`
- * which programs it is meant for. */
-static bool read_untimed(struct reader *in, uint32_t line, bool late, struct scenario *out) {
-    if (reader_is(in, "demands"))
-        return read_demand(in, line, out);
-    if (take(in, "requires"))
+ * `intended_for`, or a line of the header.  `is_after_timed` says that a timed line has come before
+ * it, which only the header forbids.  `needs` says what the scenario needs of the built-in
+ * election, and `intended_for` which programs it is meant for. */
+static bool read_untimed(struct reader *in, uint32_t line, bool is_after_timed,
+                         struct scenario *out) {
+    if (reader_word_equals(in, "demands"))
+        return read_extra_requirement(in, line, out);
+    if (consume_word(in, "requires"))
         return read_requirements(in, line, out);
     if (reader_word(in, "needs")) {
         out->needs_line = line;
-        return reader_text(in, out->needs, sizeof out->needs);
+        return reader_rest_of_line(in, out->needs, sizeof out->needs);
     }
 
     if (reader_word(in, "suits"))
-        return reader_text(in, out->suits, sizeof out->suits);
+        return reader_rest_of_line(in, out->intended_for, sizeof out->intended_for);
 
     /* Read it even if it is late, so that an unknown word is reported as unknown. */
     const struct reader before = *in;
     if (!read_header(in, line, out))
         return false;
-    if (!late)
+    if (!is_after_timed)
         return true;
 
     *in = before;
@@ -182,7 +186,8 @@ struct source {
 
 /* Copies a line, with the name of a node, unless that is NODE_NONE, for each word X.  Its columns
  * stay as they are. */
-static void fill_in(const char *text, size_t size, uint8_t node, struct text *out) {
+static void substitute_loop_variable(const char *text, size_t size, uint8_t node,
+                                     struct text *out) {
     static const char separators[] = " \t\r|>#";
     for (size_t i = 0; i < size; i++) {
         const bool is_word = (i == 0 || strchr(separators, text[i - 1]) != NULL) &&
@@ -192,30 +197,30 @@ static void fill_in(const char *text, size_t size, uint8_t node, struct text *ou
     }
 }
 
-static bool read_repeated(struct reader *in, uint32_t line, uint8_t node, struct scenario *out) {
-    static const char only[] = "up to its `done`, a loop takes commands, `expect` and "
-                               "`wait`, with no time or one such as +1s";
+static bool read_loop_line(struct reader *in, uint32_t line, uint8_t node, struct scenario *out) {
+    static const char message[] = "up to its `done`, a loop takes commands, `expect` and "
+                                  "`wait`, with no time or one such as +1s";
     const struct reader before = *in;
-    if (!is_timed(in, out) || (begins_with_time(in) && !reader_starts(in, "+")))
-        return reader_fail_with(in, only);
+    if (!is_timed(in, out) || (begins_with_time(in) && !reader_starts_with_any(in, "+")))
+        return reader_fail_with(in, message);
     if (!read_timed(in, line, out))
         return false;
 
     struct scenario_line *added = &out->line[out->count - 1];
     const enum statement_kind kind = added->statement.kind;
-    added->turn = (uint8_t)(node == NODE_NONE ? 0 : node + 1);
+    added->iteration = (uint8_t)(node == NODE_NONE ? 0 : node + 1);
     if (kind == STATEMENT_COMMAND || kind == STATEMENT_EXPECT || kind == STATEMENT_WAIT)
         return true;
 
     out->count--;
     *in = before;
-    return reader_fail_with(in, only);
+    return reader_fail_with(in, message);
 }
 
 /* Reads the lines up to and with `done` for one node, or NODE_NONE.  Returns false if the file ends
  * first. */
-static bool read_turn(struct source *source, uint8_t node, struct scenario *out,
-                      struct errors *errors) {
+static bool read_loop_body(struct source *source, uint8_t node, struct scenario *out,
+                           struct errors *errors) {
     while (source->at < source->end) {
         struct text filled = text_local(1024);
         struct reader in;
@@ -223,15 +228,15 @@ static bool read_turn(struct source *source, uint8_t node, struct scenario *out,
         const char *text = text_next_line(&source->at, source->end, &size);
         source->line++;
 
-        fill_in(text, size, node, &filled);
+        substitute_loop_variable(text, size, node, &filled);
         reader_init(&in, filled.data, filled.length, NODES_MAX);
-        if (filled.cut)
+        if (filled.truncated)
             (void)reader_fail_with(&in, "the line is too long");
 
-        const bool is_last = take(&in, "done");
+        const bool is_last = consume_word(&in, "done");
         const bool is_good = is_last ? reader_end(&in)
-                                     : !in.failed && (!reader_more(&in) ||
-                                                      read_repeated(&in, source->line, node, out));
+                                     : !in.failed && (!reader_has_word(&in) ||
+                                                      read_loop_line(&in, source->line, node, out));
         if (!is_good) {
             (void)reader_fail(&in);
             add_error(errors, source->line, in.error.column, in.error.message);
@@ -247,13 +252,13 @@ static bool read_turn(struct source *source, uint8_t node, struct scenario *out,
 static bool read_for_each(struct reader *in, struct source *source, struct scenario *out,
                           struct errors *errors) {
     const struct source first = *source;
-    const int known = errors->count;
+    const int errors_before = errors->count;
     if (!reader_word(in, "each") || !reader_word(in, "X") || !reader_end(in))
         return false;
 
-    for (uint8_t node = 0; node < NODES_MAX && errors->count == known; node++) {
+    for (uint8_t node = 0; node < NODES_MAX && errors->count == errors_before; node++) {
         *source = first;
-        if (!read_turn(source, node, out, errors))
+        if (!read_loop_body(source, node, out, errors))
             add_error(errors, first.line, 1, "`for each X` needs a line `done` below it");
     }
 
@@ -264,21 +269,21 @@ static bool read_for_each(struct reader *in, struct source *source, struct scena
 static bool read_repeat(struct reader *in, struct source *source, struct scenario *out,
                         struct errors *errors) {
     const struct source first = *source;
-    const int known = errors->count;
+    const int errors_before = errors->count;
     int64_t times;
     if (!reader_int(in, "a number from 1 to 1000", 1, 1000, &times) || !reader_end(in))
         return false;
 
-    for (; times > 0 && errors->count == known; times--) {
+    for (; times > 0 && errors->count == errors_before; times--) {
         *source = first;
-        if (!read_turn(source, NODE_NONE, out, errors))
+        if (!read_loop_body(source, NODE_NONE, out, errors))
             add_error(errors, first.line, 1, "`repeat` needs a line `done` below it");
     }
 
     return true;
 }
 
-void scenario_add_repeated(const struct scenario_line *line, int count, struct text *out) {
+void scenario_add_loop_statement(const struct scenario_line *line, int count, struct text *out) {
     /* A line cannot name a node beside X, for in that node's turn it would do so twice.  So if two
      * turns differ, all that differs is X. */
     struct text first = text_local(STATEMENT_MESSAGE_BYTES),
@@ -298,11 +303,11 @@ void scenario_use_real_times(struct scenario *self, const struct timers *timers)
         struct statement *statement = &line->statement;
         line->time = real_time(line->time, timers);
         statement->condition.limit = real_time(statement->condition.limit, timers);
-        statement->condition.span = real_time(statement->condition.span, timers);
+        statement->condition.duration = real_time(statement->condition.duration, timers);
 
-        if (statement->words.delay.unit != DURATION_US) {
-            statement->command.delay_us = timers_duration_us(timers, statement->words.delay);
-            statement->words.delay = (struct duration){ .unit = DURATION_US };
+        if (statement->selectors.delay.unit != DURATION_US) {
+            statement->command.delay_us = timers_duration_us(timers, statement->selectors.delay);
+            statement->selectors.delay = (struct duration){ .unit = DURATION_US };
         }
     }
 }
@@ -314,7 +319,7 @@ int scenario_page_lines(const struct scenario_line *lines, int count, int from) 
     for (; end < count && end - from < PAGE_LINES_MAX; end++) {
         const struct scenario_line *last = &lines[end - 1], *next = &lines[end];
         if (last->statement.kind != STATEMENT_SAY || next->statement.kind != STATEMENT_SAY ||
-            !next->relative || next->time.amount != 0 || next->line != last->line + 1)
+            !next->is_relative || next->time.amount != 0 || next->line != last->line + 1)
             break;
     }
 
@@ -329,14 +334,14 @@ int scenario_choices(const struct scenario_line *lines, int count, int from) {
 }
 
 int scenario_solution(const struct scenario_line *lines, int count, int riddle) {
-    struct text wanted = text_local(EVENT_TEXT_BYTES);
-    condition_print(&lines[riddle].statement.condition, &wanted);
+    struct text goal = text_local(EVENT_TEXT_BYTES);
+    condition_print(&lines[riddle].statement.condition, &goal);
     for (int i = riddle + 1; i < count; i++) {
         if (lines[i].statement.kind != STATEMENT_EXPECT)
             continue;
         struct text expected = text_local(EVENT_TEXT_BYTES);
         condition_print(&lines[i].statement.condition, &expected);
-        if (text_equal(wanted.data, expected.data))
+        if (text_equal(goal.data, expected.data))
             return i;
     }
 
@@ -366,7 +371,7 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
         case STATEMENT_ANSWER:
             if (choices == 0)
                 problem = "there is no question above: `say` it, and give each `choice`";
-            else if (line->statement.right_choice > choices)
+            else if (line->statement.correct_choice > choices)
                 problem = "the last question has fewer choices";
             break;
         case STATEMENT_RIDDLE:
@@ -386,19 +391,19 @@ static void check_questions(const struct scenario *self, struct errors *errors) 
 }
 
 /* Marks the `expect` lines directly below each `demands`, and adds an error if there is none. */
-static void assign_demands(struct scenario *self, struct errors *errors) {
-    for (int k = 0; k < self->demand_count; k++) {
-        const struct demand *demand = &self->demand[k];
-        uint32_t line = demand->last_line + 1;
-        int i = demand->below;
+static void assign_extra_requirements(struct scenario *self, struct errors *errors) {
+    for (int k = 0; k < self->extra_count; k++) {
+        const struct extra_requirement *extra = &self->extras[k];
+        uint32_t line = extra->last_line + 1;
+        int i = extra->first_index;
         for (; i < self->count && self->line[i].line == line; i++, line++) {
             if (self->line[i].statement.kind != STATEMENT_EXPECT)
                 break;
-            self->line[i].demand = (uint8_t)(k + 1);
+            self->line[i].extra_index = (uint8_t)(k + 1);
         }
 
-        if (i == demand->below)
-            add_error(errors, demand->line, 1, "`demands` needs an `expect` directly below it");
+        if (i == extra->first_index)
+            add_error(errors, extra->line, 1, "`demands` needs an `expect` directly below it");
     }
 }
 
@@ -421,7 +426,7 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
 
     const bool has_byte_order_mark = length >= 3 && memcmp(bytes, "\xEF\xBB\xBF", 3) == 0;
     struct source source = { bytes + (has_byte_order_mark ? 3 : 0), bytes + length, 0 };
-    bool late = false; /* a timed line has been seen */
+    bool is_after_timed = false; /* a timed line has been seen */
     while (source.at < source.end && errors.count < max) {
         struct reader in;
         size_t size;
@@ -431,21 +436,21 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
         /* Accept the names of all possible nodes, since the command line may change their
          * number. */
         reader_init(&in, text, size, NODES_MAX);
-        if (!in.failed && !reader_more(&in))
+        if (!in.failed && !reader_has_word(&in))
             continue; /* the line is empty or a comment */
 
         const bool timed = is_timed(&in, out);
-        if (take(&in, "for")) {
-            late = true;
+        if (consume_word(&in, "for")) {
+            is_after_timed = true;
             if (read_for_each(&in, &source, out, &errors))
                 continue;
-        } else if (take(&in, "repeat")) {
-            late = true;
+        } else if (consume_word(&in, "repeat")) {
+            is_after_timed = true;
             if (read_repeat(&in, &source, out, &errors))
                 continue;
         } else if (!in.failed) {
-            late |= timed;
-            if (timed ? read_timed(&in, line, out) : read_untimed(&in, line, late, out))
+            is_after_timed |= timed;
+            if (timed ? read_timed(&in, line, out) : read_untimed(&in, line, is_after_timed, out))
                 continue;
         }
 
@@ -459,13 +464,13 @@ int scenario_parse(const char *bytes, size_t length, const char *name, struct sc
     if (errors.count == 0)
         check_questions(out, &errors);
     if (errors.count == 0)
-        assign_demands(out, &errors);
+        assign_extra_requirements(out, &errors);
     return errors.count;
 }
 
 /* Does this subject skip the line, because it is marked `built-in`? */
 static bool is_skipped(const struct scenario_line *line, const struct subject *subject) {
-    return line->built_in && !subject->has_known_rules;
+    return line->is_built_in_only && !subject->has_known_rules;
 }
 
 /* Returns how many nodes a run needs to have all that the lines name. */
@@ -473,7 +478,8 @@ static uint8_t count_named_nodes(const struct scenario *self) {
     uint8_t count = 0;
     for (int i = 0; i < self->count; i++) {
         for (uint8_t node = count; node < NODES_MAX; node++) {
-            if (self->line[i].statement.name_column[node] > 0 && self->line[i].turn != node + 1)
+            if (self->line[i].statement.name_column[node] > 0 &&
+                self->line[i].iteration != node + 1)
                 count = (uint8_t)(node + 1);
         }
     }
@@ -481,55 +487,55 @@ static uint8_t count_named_nodes(const struct scenario *self) {
     return count;
 }
 
-static void check_requirements(const struct scenario *self, const struct trace_header *run,
+static void check_requirements(const struct scenario *self, const struct trace_header *header,
                                struct errors *errors) {
-    const struct subject_scenario *own = subject_scenario_of(run->subject);
-    for (enum requirement i = 0; i < REQUIREMENT_COUNT && own->why_unmet != NULL; i++) {
-        const char *reason = self->requires_line[i] > 0 ? own->why_unmet(i, run) : NULL;
+    const struct subject_scenario *hooks = subject_scenario_of(header->subject);
+    for (enum requirement i = 0; i < REQUIREMENT_COUNT && hooks->unmet_reason != NULL; i++) {
+        const char *reason = self->requires_line[i] > 0 ? hooks->unmet_reason(i, header) : NULL;
         if (reason != NULL)
             add_error(errors, self->requires_line[i], 1,
-                      text_temp("requires %s, but %s", requirement_words[i], reason));
+                      text_temp("requires %s, but %s", requirement_names[i], reason));
     }
 }
 
-int scenario_suits(const struct scenario *self, const struct trace_header *run,
-                   struct statement_error *errors_out, int max) {
+int scenario_validate(const struct scenario *self, const struct trace_header *header,
+                      struct statement_error *errors_out, int max) {
     struct errors errors = { .data = errors_out, .max = max };
     struct statement_error error;
-    if (!run->subject->has_known_rules && self->needs_line > 0) {
+    if (!header->subject->has_known_rules && self->needs_line > 0) {
         add_error(&errors, self->needs_line, 1,
                   text_temp("needs %s; the nodes run programs", self->needs));
         return errors.count;
     }
 
-    check_requirements(self, run, &errors);
+    check_requirements(self, header, &errors);
     if (errors.count > 0)
         return errors.count;
 
     /* The file is right in itself, but the command line has asked for fewer nodes. */
     const uint8_t named = count_named_nodes(self);
     if (settings_have(&self->header, SETTING_NODES) && named <= self->header.nodes &&
-        named > run->elect.nodes) {
+        named > header->elect.nodes) {
         add_error(&errors, self->header.line[SETTING_NODES], 1,
                   text_temp("this scenario needs %d nodes, since it names %s; the run has %d",
-                            named, node_name(named - 1), run->elect.nodes));
+                            named, node_name(named - 1), header->elect.nodes));
         return errors.count;
     }
 
-    if (!run->subject->has_known_rules && settings_have(&self->header, SETTING_BREAK))
+    if (!header->subject->has_known_rules && settings_have(&self->header, SETTING_BREAK))
         add_error(&errors, self->header.line[SETTING_BREAK], 1,
                   "only the built-in election has rules to break; the nodes run programs");
 
     for (int i = 0; i < self->count; i++) {
         const struct scenario_line *line = &self->line[i];
-        const bool skipped = is_skipped(line, run->subject);
-        if (line->turn > 1)
+        const bool skipped = is_skipped(line, header->subject);
+        if (line->iteration > 1)
             continue; /* the first turn of a `for each X` stands for all */
 
         /* A name or word that stands for no node is a mistake even in a line that is skipped.  What
          * this kind of node cannot do matters only if the line is played. */
-        if (!statement_check(&line->statement, run->elect.nodes, &error) ||
-            (!skipped && !statement_suits(&line->statement, run, &error)))
+        if (!statement_check(&line->statement, header->elect.nodes, &error) ||
+            (!skipped && !statement_validate(&line->statement, header, &error)))
             add_error(&errors, line->line, error.column > 1 ? error.column : line->column,
                       error.message);
     }
@@ -537,12 +543,12 @@ int scenario_suits(const struct scenario *self, const struct trace_header *run,
     return errors.count;
 }
 
-uint32_t scenario_expected(const struct scenario *self, const struct subject *subject) {
+uint32_t scenario_expected_violations(const struct scenario *self, const struct subject *subject) {
     /* A line that is skipped excuses no violation. */
     uint32_t expected = 0;
     for (int i = 0; i < self->count; i++) {
         if (!is_skipped(&self->line[i], subject))
-            expected |= condition_expected(&self->line[i].statement.condition);
+            expected |= condition_expected_violations(&self->line[i].statement.condition);
     }
 
     return expected;
@@ -567,21 +573,22 @@ int scenario_count_expectations(const struct scenario_line *lines, int count,
     return found;
 }
 
-struct node_set scenario_may_end(const struct scenario *self) {
-    struct node_set may_end = SET_EMPTY, killed = SET_EMPTY;
+struct node_set scenario_expected_exits(const struct scenario *self) {
+    struct node_set expected_down = SET_EMPTY, killed = SET_EMPTY;
     for (int i = 0; i < self->count; i++) {
         const struct statement *statement = &self->line[i].statement;
-        const bool acts = statement->kind == STATEMENT_COMMAND || statement->kind == STATEMENT_ASK;
-        may_end = set_or(may_end, condition_may_end(&statement->condition));
+        const bool is_command =
+            statement->kind == STATEMENT_COMMAND || statement->kind == STATEMENT_ASK;
+        expected_down = set_union(expected_down, condition_expected_exits(&statement->condition));
         const enum command_kind kind = statement->command.kind;
-        if (!acts || (!command_kills(kind) && kind != COMMAND_SHUTDOWN))
+        if (!is_command || (!command_kills(kind) && kind != COMMAND_SHUTDOWN))
             continue;
 
         /* who[0] has a bit for each such word in the command. */
-        if (statement->words.who[0] != 0)
+        if (statement->selectors.selectors[0] != 0)
             return SET_EMPTY; /* a word such as `leader` may mean any node */
-        killed = set_or(killed, statement->command.who);
+        killed = set_union(killed, statement->command.nodes);
     }
 
-    return set_minus(may_end, killed);
+    return set_minus(expected_down, killed);
 }

@@ -26,7 +26,7 @@ static const struct setting_info common_rows[] = {
       VALUE_##type,                                                                                \
       member,                                                                                      \
       .letter = (short_option),                                                                    \
-      .is_option = (SETTINGS_BEHIND_SET >> SETTING_##symbol & 1) == 0 },
+      .is_option = (SETTINGS_WITHOUT_OPTION >> SETTING_##symbol & 1) == 0 },
 #define AT SETTING_MEMBER
     SETTINGS(X)
 #undef AT
@@ -35,16 +35,16 @@ static const struct setting_info common_rows[] = {
 
 /* Returns the row with this number, or NULL after the last.  Sets *end to the number of the rows
  * that it has passed. */
-static const struct setting_info *find_own_row(unsigned number, unsigned *end) {
+static const struct setting_info *find_custom_row(unsigned number, unsigned *end) {
     const struct setting_info *listed = NULL;
-    *end = SETTING_OWN;
+    *end = SETTING_CUSTOM;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct setting_info *row = subject_settings_of(*each)->rows;
         if (row == NULL || row == listed)
             continue;
 
-        for (listed = row; row->word != NULL; row++) {
+        for (listed = row; row->name != NULL; row++) {
             if ((*end)++ == number)
                 return row;
         }
@@ -55,42 +55,42 @@ static const struct setting_info *find_own_row(unsigned number, unsigned *end) {
 
 unsigned settings_count(void) {
     unsigned count;
-    const struct setting_info *one_too_many = find_own_row(SETTINGS_MAX, &count);
+    const struct setting_info *one_too_many = find_custom_row(SETTINGS_MAX, &count);
     REQUIRE(one_too_many == NULL);
     return count;
 }
 
 const struct setting_info *setting_row(enum setting setting) {
-    if (setting < SETTING_OWN)
+    if (setting < SETTING_CUSTOM)
         return &common_rows[setting];
 
     unsigned end;
-    const struct setting_info *row = find_own_row(setting, &end);
+    const struct setting_info *row = find_custom_row(setting, &end);
     REQUIRE(row != NULL);
     return row;
 }
 
-uint64_t settings_taken_by(const struct subject *subject) {
-    const struct subject_settings *own = subject_settings_of(subject);
-    const struct setting_info *next = own->rows;
-    uint64_t taken = ~SETTINGS_OF_SUBJECTS;
+uint64_t settings_supported_by(const struct subject *subject) {
+    const struct subject_settings *hooks = subject_settings_of(subject);
+    const struct setting_info *next = hooks->rows;
+    uint64_t supported = ~SETTINGS_CUSTOM_MASK;
     if (!subject->has_known_rules)
-        taken &= ~SETTINGS_OF_ELECTION | own->shares;
+        supported &= ~SETTINGS_BUILT_IN_ONLY | hooks->included;
     if (!subject->runs_command)
-        taken &= ~SETTINGS_OF_COMMANDS;
+        supported &= ~SETTINGS_EXTERNAL_ONLY;
     if (subject->sends_packets)
-        taken &= ~SETTING_BIT(RING);
+        supported &= ~SETTING_BIT(RING);
     if (!subject->speaks_node_protocol)
-        taken &= ~SETTING_BIT(LEADER_SENDS);
+        supported &= ~SETTING_BIT(LEADER_SENDS);
 
-    for (enum setting i = SETTING_OWN; next != NULL && next->word != NULL; i++) {
+    for (enum setting i = SETTING_CUSTOM; next != NULL && next->name != NULL; i++) {
         if (setting_row(i) == next) {
-            taken |= UINT64_C(1) << i;
+            supported |= UINT64_C(1) << i;
             next++;
         }
     }
 
-    return taken & ~own->lacks;
+    return supported & ~hooks->excluded;
 }
 
 /* Is its value a text that only the command line can give, and that needs quotes there? */
@@ -106,38 +106,38 @@ bool setting_is_repeatable(enum setting setting) {
            type == VALUE_PATHS;
 }
 
-uint64_t settings_of_command_line(void) {
+uint64_t settings_command_line_only(void) {
     uint64_t bits = 0;
-    for (enum setting i = SETTING_OWN; i < settings_count(); i++)
+    for (enum setting i = SETTING_CUSTOM; i < settings_count(); i++)
         bits |= (uint64_t)is_quoted(i) << i;
     return bits;
 }
 
-const char *setting_word(enum setting setting) {
-    return setting_row(setting)->word;
+const char *setting_name(enum setting setting) {
+    return setting_row(setting)->name;
 }
 
 const char *setting_prefix(enum setting setting) {
     return setting_row(setting)->is_option ? "--" : "--set ";
 }
 
-int setting_words(enum setting setting, const char *words[SETTING_WORDS_MAX]) {
-    const char *const *listed = setting_row(setting)->words;
+int setting_choices(enum setting setting, const char *choices[SETTING_CHOICES_MAX]) {
+    const char *const *listed = setting_row(setting)->choices;
     int count = 0;
     if (setting == SETTING_QUORUM) {
         for (; count < QUORUM_COUNT; count++)
-            words[count] = quorum_table[count].name;
+            choices[count] = quorum_table[count].name;
     } else if (setting == SETTING_ENGINE) {
         /* The engine after ENGINE_SIM is the model checker's, which cannot be chosen. */
         for (; count <= ENGINE_SIM; count++)
-            words[count] = engine_name((enum engine_kind)count);
+            choices[count] = engine_name((enum engine_kind)count);
     } else if (listed != NULL) {
-        for (; count < SETTING_WORDS_MAX && listed[count] != NULL; count++)
-            words[count] = listed[count];
+        for (; count < SETTING_CHOICES_MAX && listed[count] != NULL; count++)
+            choices[count] = listed[count];
     } else if (setting == SETTING_BREAK) {
         for (; count < RULE_COUNT; count++)
-            words[count] = rule_table[count].name;
-        words[count++] = "none";
+            choices[count] = rule_table[count].name;
+        choices[count++] = "none";
     }
 
     return count;
@@ -154,31 +154,31 @@ void settings_init(struct settings *self) {
 /* Reads the rest of the line as names of rules to break.  `none` restores all rules that were
  * broken before it. */
 static bool read_rules(struct reader *in, struct settings *self) {
-    const char *words[SETTING_WORDS_MAX];
-    const int count = setting_words(SETTING_BREAK, words);
+    const char *choices[SETTING_CHOICES_MAX];
+    const int count = setting_choices(SETTING_BREAK, choices);
 
     for (;;) {
-        const int choice = reader_choice(in, words, count);
+        const int choice = reader_choice(in, choices, count);
         if (choice < 0)
             break;
 
         self->break_none |= choice == RULE_COUNT; /* `none` comes after the rules */
         if (choice == RULE_COUNT)
-            self->broken = (struct rule_set){ 0 };
+            self->broken_rules = (struct rule_set){ 0 };
         else
-            self->broken = rule_break(self->broken, (enum rule)choice);
-        if (!reader_more(in))
+            self->broken_rules = rule_break(self->broken_rules, (enum rule)choice);
+        if (!reader_has_word(in))
             return true;
     }
 
     /* There are too many rules to list them in the message. */
-    if (!reader_more(in))
+    if (!reader_has_word(in))
         return reader_fail_with(in, "expected a rule (ringleader list rules)");
 
     /* Suggest the most similar rule, if any is close.  A word too long for `word` is just cut. */
     struct text word = text_local(40);
-    text_add_n(&word, in->text + in->at, in->end - in->at);
-    const char *nearest = text_nearest(word.data, words, (size_t)count);
+    text_add_n(&word, in->text + in->word_start, in->word_end - in->word_start);
+    const char *nearest = text_closest_match(word.data, choices, (size_t)count);
     return reader_failf(in, "unknown rule `%s`%s (ringleader list rules)", word.data,
                         nearest != NULL ? text_temp("; did you mean `%s`?", nearest) : "");
 }
@@ -190,7 +190,7 @@ static bool read_voters(struct reader *in, struct settings *self) {
     while (reader_node(in, &node))
         self->programs.voters = set_with(self->programs.voters, node);
 
-    memcpy(self->voter_column, in->column, sizeof self->voter_column);
+    memcpy(self->voter_column, in->node_column, sizeof self->voter_column);
     return !set_is_empty(self->programs.voters);
 }
 
@@ -214,7 +214,7 @@ static bool read_other(struct reader *in, enum setting setting, struct settings 
          * notes the column of each name, for settings_check(). */
         while (reader_node(in, &node))
             self->ring.node[self->ring.count++] = node;
-        memcpy(self->ring.column, in->column, sizeof self->ring.column);
+        memcpy(self->ring.column, in->node_column, sizeof self->ring.column);
         /* With too few names, the caller's reader_fail() reports that a node was expected. */
         return self->ring.count >= NODES_MIN;
     case SETTING_VOTERS:
@@ -234,7 +234,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
     const struct setting_info *row = setting_row(setting);
     const struct reader before = *in;
     void *member = (char *)self + row->offset;
-    const char *words[SETTING_WORDS_MAX], *problem = NULL;
+    const char *choices[SETTING_CHOICES_MAX], *problem = NULL;
     int choice;
 
     switch (row->type) {
@@ -251,21 +251,21 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
             problem = "a timer must be longer than 0";
         break;
     case VALUE_WORD:
-        if (!reader_name(in, member, row->bytes))
+        if (!reader_file_name(in, member, row->bytes))
             return reader_fail(in);
         if (setting == SETTING_NAMES)
-            problem = node_names_problem(member);
+            problem = node_names_validate(member);
         break;
     case VALUE_COMMAND:
     case VALUE_COMMANDS:
     case VALUE_PATTERN:
     case VALUE_PATHS:
-        problem = row->refusal != NULL
-                      ? row->refusal
+        problem = row->unsupported_message != NULL
+                      ? row->unsupported_message
                       : "what a node runs is chosen on the command line: ringleader ... -- PROGRAM";
         break;
     case VALUE_CHOICE:
-        choice = reader_choice(in, words, setting_words(setting, words));
+        choice = reader_choice(in, choices, setting_choices(setting, choices));
         if (choice < 0)
             return reader_fail(in);
         if (setting == SETTING_QUORUM)
@@ -273,7 +273,7 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
         else if (setting == SETTING_ENGINE)
             self->engine = (enum engine_kind)choice;
         else
-            text_copy(member, row->bytes, words[choice]);
+            text_copy(member, row->bytes, choices[choice]);
         break;
     case VALUE_OTHER:
     case VALUE_LIST:
@@ -290,16 +290,16 @@ static bool read_value(struct reader *in, enum setting setting, struct settings 
 
 bool settings_read(struct settings *self, struct reader *in, uint32_t line) {
     for (enum setting i = 0; i < settings_count(); i++) {
-        const bool again = settings_have(self, i);
-        if (again && i != SETTING_BREAK && reader_is(in, setting_word(i)))
-            return reader_failf(in, "`%s` is given twice; first on line %u", setting_word(i),
+        const bool is_repeated = settings_have(self, i);
+        if (is_repeated && i != SETTING_BREAK && reader_word_equals(in, setting_name(i)))
+            return reader_failf(in, "`%s` is given twice; first on line %u", setting_name(i),
                                 self->line[i]);
-        if (!reader_word(in, setting_word(i)))
+        if (!reader_word(in, setting_name(i)))
             continue;
-        if (!again)
+        if (!is_repeated)
             self->line[i] = line;
 
-        self->given |= UINT64_C(1) << i;
+        self->specified |= UINT64_C(1) << i;
         return read_value(in, i, self);
     }
 
@@ -317,11 +317,11 @@ static bool set_command(struct settings *self, enum setting setting, struct text
         length--;
 
     text_add_n(&text, command, length);
-    self->given |= UINT64_C(1) << setting;
+    self->specified |= UINT64_C(1) << setting;
     self->line[setting] = 0;
     if (setting == SETTING_PROGRAM && text_equal(text.data, "none"))
         text.data[0] = '\0';
-    if (text.cut)
+    if (text.truncated)
         return statement_fail(error, 1, "the program's command is longer than %d bytes",
                               PROGRAM_BYTES - 1);
 
@@ -339,7 +339,7 @@ static bool add_command(struct settings *self, enum setting setting, const char 
     char *commands = (char *)self + row->offset;
     for (size_t at = 0; at < row->bytes; at += PROGRAM_BYTES) {
         if (commands[at] == '\0')
-            return set_command(self, setting, text_in(commands + at, PROGRAM_BYTES), command,
+            return set_command(self, setting, text_init(commands + at, PROGRAM_BYTES), command,
                                error);
     }
 
@@ -381,7 +381,7 @@ static bool add_pattern(struct settings *self, enum setting setting, const char 
                               (int)row->bytes - 1);
 
     text_copy(stored, row->bytes, joined.data);
-    self->given |= UINT64_C(1) << setting;
+    self->specified |= UINT64_C(1) << setting;
     return true;
 }
 
@@ -394,11 +394,11 @@ static bool add_path(struct settings *self, enum setting setting, const char *pa
     if (path[0] == '\0' || strpbrk(path, "\t\r\n") != NULL)
         return statement_fail(error, 1, "expected the name of a file, without tabs or line breaks");
 
-    struct text rest = text_in(paths + used, row->bytes - used);
+    struct text rest = text_init(paths + used, row->bytes - used);
     text_add(&rest, used > 0 ? "\n" : "");
     text_add(&rest, path);
-    self->given |= UINT64_C(1) << setting;
-    return !rest.cut ||
+    self->specified |= UINT64_C(1) << setting;
+    return !rest.truncated ||
            statement_fail(error, 1, "the names of the files have more than %d bytes in all",
                           (int)row->bytes - 1);
 }
@@ -410,7 +410,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     struct text copy = text_local(LINE_BYTES);
     const struct setting_info *row = setting_row(setting);
     if (row->type == VALUE_COMMAND)
-        return set_command(self, setting, text_in((char *)self + row->offset, row->bytes), value,
+        return set_command(self, setting, text_init((char *)self + row->offset, row->bytes), value,
                            error);
     if (row->type == VALUE_COMMANDS)
         return add_command(self, setting, value, error);
@@ -435,7 +435,7 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
     /* The reader would take the rest for a comment, and silently ignore it. */
     if (memchr(copy.data, '#', copy.length) != NULL)
         (void)reader_fail_with(&in, "`#` is not allowed here");
-    if (copy.cut)
+    if (copy.truncated)
         (void)reader_fail_with(&in, "the value is too long");
 
     if (in.failed || !read_value(&in, setting, self)) {
@@ -443,14 +443,14 @@ bool settings_set(struct settings *self, enum setting setting, const char *value
         return false;
     }
 
-    self->given |= UINT64_C(1) << setting;
+    self->specified |= UINT64_C(1) << setting;
     self->line[setting] = 0;
     return true;
 }
 
 static bool begins_with_list(const char *item) {
-    for (enum setting i = SETTING_OWN; i < settings_count(); i++) {
-        if (setting_row(i)->type == VALUE_LIST && text_starts(item, setting_word(i)))
+    for (enum setting i = SETTING_CUSTOM; i < settings_count(); i++) {
+        if (setting_row(i)->type == VALUE_LIST && text_starts_with(item, setting_name(i)))
             return true;
     }
 
@@ -461,13 +461,13 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
     struct text copy = text_local(LINE_BYTES);
     text_add(&copy, line);
     settings_init(self);
-    if (copy.cut)
+    if (copy.truncated)
         return statement_fail(error, 1, "the line is too long");
 
     for (size_t at = 0, end; at < copy.length; at = end + 1) {
         const char *word = copy.data + at + strspn(copy.data + at, " ");
         const char *after = word + strcspn(word, "= ");
-        if (text_starts(word, "program") && after == word + strlen("program"))
+        if (text_starts_with(word, "program") && after == word + strlen("program"))
             return settings_set(self, SETTING_PROGRAM, *after == '\0' ? after : after + 1, error);
 
         /* Only a list can have a `=` within its value, as in `kinds=D=witness`. */
@@ -482,7 +482,7 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
         reader_init(&in, copy.data + at, end - at, NODES_MAX);
         /* An empty item is skipped.  The line number 1 is a stand-in, and is cleared below.  The
          * column of an error counts from the item, so add where that begins. */
-        if ((in.failed || reader_more(&in)) && !settings_read(self, &in, 1))
+        if ((in.failed || reader_has_word(&in)) && !settings_read(self, &in, 1))
             return statement_fail(error, in.error.column + (uint32_t)at, "%s", in.error.message);
     }
 
@@ -492,27 +492,28 @@ bool settings_parse(struct settings *self, const char *line, struct statement_er
 
 /* ---- combining and printing ------------------------------------------------------------------ */
 
-void settings_override(struct settings *self, const struct settings *over) {
-    const uint32_t broken_before = over->break_none ? 0 : self->broken.bits;
+void settings_override(struct settings *self, const struct settings *overrides) {
+    const uint32_t broken_before = overrides->break_none ? 0 : self->broken_rules.bits;
     for (enum setting i = 0; i < settings_count(); i++) {
-        if (!settings_have(over, i))
+        if (!settings_have(overrides, i))
             continue;
 
         const struct setting_info *row = setting_row(i);
-        memcpy((char *)self + row->offset, (const char *)over + row->offset, row->bytes);
-        self->line[i] = over->line[i];
+        memcpy((char *)self + row->offset, (const char *)overrides + row->offset, row->bytes);
+        self->line[i] = overrides->line[i];
     }
 
-    /* The loop has replaced the broken rules if `over` gives any; put the earlier ones back. */
-    self->broken.bits |= broken_before;
-    self->break_none |= over->break_none;
-    self->given |= over->given;
+    /* The loop has replaced the broken rules if `overrides` gives any; put the earlier ones back.
+     */
+    self->broken_rules.bits |= broken_before;
+    self->break_none |= overrides->break_none;
+    self->specified |= overrides->specified;
 }
 
-void settings_forget(struct settings *self, enum setting setting) {
+void settings_unset(struct settings *self, enum setting setting) {
     const struct setting_info *row = setting_row(setting);
     memset((char *)self + row->offset, 0, row->bytes);
-    self->given &= ~(UINT64_C(1) << setting);
+    self->specified &= ~(UINT64_C(1) << setting);
     self->line[setting] = 0;
 }
 
@@ -537,12 +538,12 @@ bool settings_check(const struct settings *self, struct statement_error *error) 
 }
 
 bool settings_check_voters(const struct settings *self, struct statement_error *error) {
-    const uint8_t stranger = set_first(set_minus(self->programs.voters, set_all(self->nodes)));
-    if (stranger == NODE_NONE)
+    const uint8_t unknown = set_first(set_minus(self->programs.voters, set_all(self->nodes)));
+    if (unknown == NODE_NONE)
         return true;
 
-    return statement_fail(error, self->voter_column[stranger], "voters: " NO_SUCH_NODE,
-                          node_name(stranger), node_name(self->nodes - 1));
+    return statement_fail(error, self->voter_column[unknown], "voters: " NO_SUCH_NODE,
+                          node_name(unknown), node_name(self->nodes - 1));
 }
 
 /* Sets the values, but not which of them count as given. */
@@ -555,17 +556,17 @@ static void copy_from_header(const struct trace_header *header, struct settings 
     out->quorum = elect->policy;
     out->seed = header->seed;
     out->timers = elect->timers;
-    out->broken = elect->broken;
+    out->broken_rules = elect->broken;
 
     /* A trace of the model checker gets the default engine. */
     out->engine = header->engine == ENGINE_SIM ? ENGINE_SIM : ENGINE_THREADS;
 
-    out->unsafe = timers_broken(&elect->timers) != INEQUALITY_COUNT;
+    out->unsafe = timers_first_violation(&elect->timers) != INEQUALITY_COUNT;
     out->programs = header->programs;
     out->max_downtime_us = header->max_downtime_us;
 
-    if (subject_settings_of(header->subject)->of_run != NULL)
-        subject_settings_of(header->subject)->of_run(out);
+    if (subject_settings_of(header->subject)->adjust_from_header != NULL)
+        subject_settings_of(header->subject)->adjust_from_header(out);
 }
 
 static bool is_zero(const struct settings *self, enum setting setting) {
@@ -581,19 +582,19 @@ static bool is_zero(const struct settings *self, enum setting setting) {
     return true;
 }
 
-void settings_of_run(const struct trace_header *header, struct settings *out) {
+void settings_from_header(const struct trace_header *header, struct settings *out) {
     struct settings all;
     copy_from_header(header, &all);
 
     /* Zero or "" means "not given", except for these three, where 0 is a value like any other. */
-    all.given = SETTING_BIT(QUORUM) | SETTING_BIT(SEED) | SETTING_BIT(DRIFT);
+    all.specified = SETTING_BIT(QUORUM) | SETTING_BIT(SEED) | SETTING_BIT(DRIFT);
     for (enum setting i = 0; i < settings_count(); i++)
-        all.given |= (uint64_t)!is_zero(&all, i) << i;
-    all.given &= settings_taken_by(header->subject);
+        all.specified |= (uint64_t)!is_zero(&all, i) << i;
+    all.specified &= settings_supported_by(header->subject);
 
     /* What else the subject has noted in the header is no setting, and must reach no other run. */
     *out = all;
-    memset(out->programs.own, 0, sizeof out->programs.own);
+    memset(out->programs.private_data, 0, sizeof out->programs.private_data);
     settings_override(out, &all);
 }
 
@@ -647,7 +648,7 @@ static void add_value(const struct settings *self, enum setting setting, struct 
         if (self->break_none)
             text_add(out, " none");
         for (unsigned i = 0; i < RULE_COUNT; i++) {
-            if (rule_broken(self->broken, (enum rule)i))
+            if (rule_is_broken(self->broken_rules, (enum rule)i))
                 text_addf(out, " %s", rule_table[i].name);
         }
         break;
@@ -698,7 +699,7 @@ static void add_option_value(const struct settings *self, enum setting setting, 
 }
 
 void setting_print(const struct settings *self, enum setting setting, struct text *out) {
-    text_add(out, setting_row(setting)->word);
+    text_add(out, setting_row(setting)->name);
     if (has_items(setting))
         add_items(self, setting, "", out);
     else if (is_quoted(setting) && setting != SETTING_PROGRAM)
@@ -721,7 +722,7 @@ void settings_print_options(const struct settings *self, struct text *out) {
         if (!settings_have(self, i) || i == SETTING_PROGRAM)
             continue;
 
-        const char *option = text_temp(" %s%s", setting_prefix(i), setting_word(i));
+        const char *option = text_temp(" %s%s", setting_prefix(i), setting_name(i));
         if (has_items(i)) {
             add_items(self, i, option, out);
         } else {

@@ -10,7 +10,7 @@
 
 const struct condition_info *subjects_condition(int nth) {
     const struct condition_info *listed = NULL;
-    int index = CONDITION_OWN - 1; /* CONDITION_NONE is left out */
+    int index = CONDITION_CUSTOM - 1; /* CONDITION_NONE is left out */
     if (nth < index)
         return &condition_info[nth + 1];
 
@@ -19,7 +19,7 @@ const struct condition_info *subjects_condition(int nth) {
         if (row == NULL || row == listed)
             continue;
 
-        for (listed = row; row->words != NULL; row++) {
+        for (listed = row; row->keyword != NULL; row++) {
             if (index++ == nth)
                 return row;
         }
@@ -28,31 +28,33 @@ const struct condition_info *subjects_condition(int nth) {
     return NULL;
 }
 
-const char *subject_lacks_feature(const struct subject *subject, enum feature feature) {
-    const struct feature_support *own = &subject_scenario_of(subject)->features[feature];
-    if (own->is_supported)
+const char *subject_missing_feature_reason(const struct subject *subject, enum feature feature) {
+    const struct feature_support *support = &subject_scenario_of(subject)->features[feature];
+    if (support->is_supported)
         return NULL;
-    if (own->refusal != NULL)
-        return own->refusal;
+    if (support->unsupported_message != NULL)
+        return support->unsupported_message;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct feature_support *other = &subject_scenario_of(*each)->features[feature];
-        if (other->is_supported && other->refusal != NULL)
-            return other->refusal;
+        if (other->is_supported && other->unsupported_message != NULL)
+            return other->unsupported_message;
     }
 
     return "the nodes of this run do not support this";
 }
 
 /* Fails with the refusal of a row, or else with that of the subject that brings it. */
-static bool refuse(const char *of_row, const struct subject *owner, struct statement_error *error) {
-    const char *refusal = of_row != NULL ? of_row : subject_scenario_of(owner)->refusal;
-    if (refusal != NULL)
-        return statement_fail(error, 1, "%s", refusal);
+static bool reject(const char *row_message, const struct subject *owner,
+                   struct statement_error *error) {
+    const char *message =
+        row_message != NULL ? row_message : subject_scenario_of(owner)->unsupported_message;
+    if (message != NULL)
+        return statement_fail(error, 1, "%s", message);
     return statement_fail(error, 1, "this needs `-- %s`", owner->name);
 }
 
-static bool brings_command(const struct subject *subject, const struct command *command) {
+static bool defines_command(const struct subject *subject, const struct command *command) {
     const struct command_info *row = subject_trace_of(subject)->commands;
     for (; row != NULL && row->word != NULL; row++) {
         if (row == command_info_of(command))
@@ -89,36 +91,37 @@ static enum feature feature_of(const struct command *command) {
 bool subject_has_command(const struct subject *subject, const struct command *command,
                          struct statement_error *error) {
     if (feature_of(command) != FEATURE_COUNT)
-        return statement_passes(error, subject_lacks_feature(subject, feature_of(command)));
-    if (brings_command(subject, command))
+        return statement_fail_if(error,
+                                 subject_missing_feature_reason(subject, feature_of(command)));
+    if (defines_command(subject, command))
         return true;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        if (brings_command(*each, command))
-            return refuse(command->own_info->refusal, *each, error);
+        if (defines_command(*each, command))
+            return reject(command->custom_info->unsupported_text, *each, error);
     }
 
     return true;
 }
 
-static bool brings_condition(const struct subject *subject, const struct condition *condition) {
+static bool defines_condition(const struct subject *subject, const struct condition *condition) {
     const struct condition_info *row = subject_scenario_of(subject)->conditions;
-    for (; row != NULL && row->words != NULL; row++) {
-        if (row == condition->own_info)
+    for (; row != NULL && row->keyword != NULL; row++) {
+        if (row == condition->custom_info)
             return true;
     }
 
-    return property_is_brought_by(condition_property(condition), subject);
+    return property_is_defined_by(condition_property(condition), subject);
 }
 
 bool subject_has_condition(const struct subject *subject, const struct condition *condition,
                            struct statement_error *error) {
-    if (brings_condition(subject, condition))
+    if (defines_condition(subject, condition))
         return true;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        if (brings_condition(*each, condition))
-            return refuse(condition_info_of(condition)->refusal, *each, error);
+        if (defines_condition(*each, condition))
+            return reject(condition_info_of(condition)->unsupported_message, *each, error);
     }
 
     return true;

@@ -9,9 +9,9 @@
 #include "core/trace/survives.h"
 
 static const struct {
-    const char *begins, *has;
+    const char *prefix, *substring;
     unsigned faults;
-} meanings[] = {
+} patterns[] = {
     { "wipe", "", SURVIVES(WIPE) },
     { "clock", "", SURVIVES(CLOCK_STEP) },
     { "disk", " fails", SURVIVES(DISK_FAILURE) },
@@ -38,9 +38,10 @@ unsigned waiver_faults_of_statements(const char *statements) {
         size_t length;
         const char *line = text_next_line(&at, end, &length);
 
-        for (size_t i = 0; i < COUNT_OF(meanings); i++) {
-            if (text_starts(line, meanings[i].begins) && strstr(line, meanings[i].has) != NULL)
-                faults |= meanings[i].faults;
+        for (size_t i = 0; i < COUNT_OF(patterns); i++) {
+            if (text_starts_with(line, patterns[i].prefix) &&
+                strstr(line, patterns[i].substring) != NULL)
+                faults |= patterns[i].faults;
         }
     }
 
@@ -54,25 +55,25 @@ unsigned waiver_faults_of_command(const struct command *command) {
 }
 
 void waiver_add_faults(unsigned faults, struct text *out) {
-    for (int i = 0, told = 0; i < SURVIVES_COUNT; i++) {
+    for (int i = 0, count = 0; i < SURVIVES_COUNT; i++) {
         if ((faults >> i & 1) == 0)
             continue;
 
-        text_add_separator(out, told++, __builtin_popcount(faults), " and ");
-        text_add(out, survivable_info[i].what);
+        text_add_separator(out, count++, __builtin_popcount(faults), " and ");
+        text_add(out, survivable_info[i].description);
     }
 }
 
-void waiver_add_member(unsigned faults, const char *prefix, struct text *out) {
+void waiver_add_json_field(unsigned faults, const char *prefix, struct text *out) {
     text_add(out, "\"survives\":[");
-    for (int i = 0, told = 0; i < SURVIVES_COUNT; i++) {
+    for (int i = 0, count = 0; i < SURVIVES_COUNT; i++) {
         if ((faults >> i & 1) != 0)
-            text_addf(out, "%s\"%s%s\"", told++ > 0 ? "," : "", prefix, survivable_info[i].word);
+            text_addf(out, "%s\"%s%s\"", count++ > 0 ? "," : "", prefix, survivable_info[i].name);
     }
     text_add_char(out, ']');
 }
 
-void waiver_advise(unsigned faults, struct text *out) {
+void waiver_add_advice(unsigned faults, struct text *out) {
     faults &= SURVIVES(DUPLICATE) | SURVIVES(REORDER);
     if (faults == 0)
         return;
@@ -80,6 +81,6 @@ void waiver_advise(unsigned faults, struct text *out) {
     text_add(out, "If the program's links rule out ");
     waiver_add_faults(faults, out);
     text_add(out, ", as TCP does, add ");
-    waiver_add_member(faults, SURVIVES_NO, out);
+    waiver_add_json_field(faults, SURVIVES_NO, out);
     text_add(out, " to `init_ok`.\n");
 }

@@ -13,110 +13,113 @@
 
 void availability_count_leaders(struct availability *self, int64_t separated_us, int64_t until_us) {
     const int64_t length_us = until_us - self->since_us;
-    if (self->are_rivals)
-        self->split_us += time_min(separated_us, until_us) - time_min(separated_us, self->since_us);
+    if (self->has_conflict)
+        self->overlap_us +=
+            time_min(separated_us, until_us) - time_min(separated_us, self->since_us);
 
-    if (set_is_empty(self->leaders) && length_us > self->longest.length_us) {
-        self->longest.from_us = self->since_us;
-        self->longest.length_us = length_us;
+    if (set_is_empty(self->leaders) && length_us > self->longest_leaderless.length_us) {
+        self->longest_leaderless.from_us = self->since_us;
+        self->longest_leaderless.length_us = length_us;
     }
 }
 
-/* Accounts for the time up to until_us by the leaders that could commit: it adds to harm_us if
- * several could, and to the downtime if none could. */
-static void count_able(struct availability *self, int64_t until_us) {
-    const int64_t length_us = until_us - self->able_us;
-    self->able_us = until_us;
-    if (self->are_rivals && leaders_are_several(self->able) && length_us > 0) {
-        if (self->last_harm_until_us != until_us - length_us)
-            self->last_harm_from_us = until_us - length_us;
-        self->last_harm_until_us = until_us;
-        self->harm_us += length_us;
+/* Accounts for the time up to until_us by the leaders that could commit: it adds to split_brain_us
+ * if several could, and to the downtime if none could. */
+static void count_serving(struct availability *self, int64_t until_us) {
+    const int64_t length_us = until_us - self->counted_until_us;
+    self->counted_until_us = until_us;
+    if (self->has_conflict && leaders_are_several(self->serving) && length_us > 0) {
+        if (self->last_split_brain_until_us != until_us - length_us)
+            self->last_split_brain_from_us = until_us - length_us;
+        self->last_split_brain_until_us = until_us;
+        self->split_brain_us += length_us;
     }
 
     /* The first election is no downtime. */
-    if (!set_is_empty(self->able) || self->failovers.leader == NODE_NONE)
+    if (!set_is_empty(self->serving) || self->failovers.leader == NODE_NONE)
         return;
 
     self->downtime_us += length_us;
-    self->last_down.length_us += length_us;
-    if (self->last_down.length_us > self->longest_down.length_us)
-        self->longest_down = self->last_down;
+    self->last_outage.length_us += length_us;
+    if (self->last_outage.length_us > self->longest_outage.length_us)
+        self->longest_outage = self->last_outage;
 }
 
 /* Follows the downtime and the failovers, once out->able has been found for t_us.  `leaders` can
- * act, and was_able could commit until now. */
+ * act, and was_serving could commit until now. */
 static void update_downtime(const struct state *self, int64_t t_us, enum outage_cause cause,
-                            uint8_t node, struct node_set leaders, struct node_set was_able,
+                            uint8_t node, struct node_set leaders, struct node_set was_serving,
                             struct availability *out) {
     /* A lease that is renewed changes nothing, and that is nearly every call. */
-    if (cause == OUTAGE_LEASE && set_equal(leaders, out->leaders) && set_equal(was_able, out->able))
+    if (cause == OUTAGE_LEASE && set_equal(leaders, out->leaders) &&
+        set_equal(was_serving, out->serving))
         return;
 
-    if (set_is_empty(out->able) && !set_is_empty(was_able)) {
+    if (set_is_empty(out->serving) && !set_is_empty(was_serving)) {
         /* A leader that can still act has lost the majority that it needs to commit. */
-        const struct node_set stale = set_and(was_able, leaders);
-        out->last_down = set_is_empty(stale)
-                             ? (struct outage){ t_us, 0, cause, node, NULL }
-                             : (struct outage){ t_us, 0, OUTAGE_MAJORITY, set_first(stale), NULL };
+        const struct node_set stale = set_intersect(was_serving, leaders);
+        out->last_outage = set_is_empty(stale) ? (struct outage){ t_us, 0, cause, node, NULL }
+                                               : (struct outage){ t_us, 0, OUTAGE_MAJORITY,
+                                                                  set_first(stale), NULL };
     }
 
-    if (out->failovers.leader == NODE_NONE && set_is_empty(out->able) && !set_is_empty(leaders))
-        out->last_down = (struct outage){ t_us, 0, OUTAGE_MINORITY, set_first(leaders), NULL };
+    if (out->failovers.leader == NODE_NONE && set_is_empty(out->serving) && !set_is_empty(leaders))
+        out->last_outage = (struct outage){ t_us, 0, OUTAGE_MINORITY, set_first(leaders), NULL };
 
     /* If it is gone at the same instant, as with `kill all`, that is the better explanation. */
-    struct outage *down = &out->last_down;
+    struct outage *down = &out->last_outage;
     if (down->cause == OUTAGE_MAJORITY && down->from_us == t_us && !set_has(leaders, down->node))
         down->cause = cause;
 
     /* A leader that resumes after a pause can act again, too, but has no new lease. */
     const bool is_elected = cause == OUTAGE_LEASE && node < self->elect.nodes &&
                             set_has(set_minus(leaders, out->leaders), node) &&
-                            self->node[node].leased_us == t_us;
-    failovers_update(&out->failovers, self, t_us, leaders, out->able,
+                            self->node[node].lease_granted_us == t_us;
+    failovers_update(&out->failovers, self, t_us, leaders, out->serving,
                      is_elected ? node : NODE_NONE);
 }
 
 /* Keeps the nodes of one split brain, however short: the latest until S2 (single leader) is
  * violated, and from then on that one, with any nodes that join it. */
-static void note_split_brain(const struct state *self, struct availability *out) {
-    if (state_leaders_conflict(self, out->able) &&
-        (self->broken[PROPERTY_S2] == 0 || set_is_empty(set_minus(out->harmful, out->able))))
-        out->harmful = out->able;
+static void record_split_brain(const struct state *self, struct availability *out) {
+    if (state_leaders_conflict(self, out->serving) &&
+        (self->violation_counts[PROPERTY_SINGLE_LEADER] == 0 ||
+         set_is_empty(set_minus(out->split_brain_nodes, out->serving))))
+        out->split_brain_nodes = out->serving;
 }
 
-void availability_take_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
-                               bool are_rivals, struct availability *out) {
-    if (set_equal(leaders, out->leaders) && are_rivals == out->are_rivals)
+void availability_set_leaders(const struct state *self, int64_t t_us, struct node_set leaders,
+                              bool has_conflict, struct availability *out) {
+    if (set_equal(leaders, out->leaders) && has_conflict == out->has_conflict)
         return;
 
     availability_count_leaders(out, self->separated_us, t_us);
-    out->are_rivals = are_rivals;
+    out->has_conflict = has_conflict;
     out->leaders = leaders;
     out->since_us = t_us;
 }
 
 void availability_update(const struct state *self, int64_t t_us, enum outage_cause cause,
                          uint8_t node, struct availability *out) {
-    const struct node_set was_able = out->able;
+    const struct node_set was_serving = out->serving;
     struct node_set leaders = SET_EMPTY;
-    count_able(out, t_us);
+    count_serving(out, t_us);
     out->until_us = TIME_NEVER;
-    out->able = SET_EMPTY;
+    out->serving = SET_EMPTY;
 
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (!state_leads(self, i, t_us) || self->node[i].paused)
+        if (!state_is_leader(self, i, t_us) || self->node[i].paused)
             continue;
 
         leaders = set_with(leaders, i);
-        out->until_us = time_min(out->until_us, self->node[i].lease_us);
+        out->until_us = time_min(out->until_us, self->node[i].lease_until_us);
         if (state_can_commit(self, i))
-            out->able = set_with(out->able, i);
+            out->serving = set_with(out->serving, i);
     }
 
-    note_split_brain(self, out);
-    update_downtime(self, t_us, cause, node, leaders, was_able, out);
-    availability_take_leaders(self, t_us, leaders, state_leaders_conflict(self, leaders), out);
+    record_split_brain(self, out);
+    update_downtime(self, t_us, cause, node, leaders, was_serving, out);
+    availability_set_leaders(self, t_us, leaders, state_leaders_conflict(self, leaders), out);
 }
 
 void availability_expire(const struct state *self, int64_t now_us, struct availability *out) {
@@ -124,7 +127,7 @@ void availability_expire(const struct state *self, int64_t now_us, struct availa
         /* The search ends: availability_update() took until_us from the lease of one of
          * out->leaders, and runs again after each event that changes a lease. */
         uint8_t node = 0;
-        while (!set_has(out->leaders, node) || self->node[node].lease_us != out->until_us)
+        while (!set_has(out->leaders, node) || self->node[node].lease_until_us != out->until_us)
             node++;
         availability_update(self, out->until_us, OUTAGE_LEASE, node, out);
     }
@@ -134,11 +137,11 @@ struct availability state_availability(const struct state *self, int64_t now_us)
     struct availability out = self->availability;
     availability_expire(self, now_us, &out);
     availability_count_leaders(&out, self->separated_us, now_us);
-    count_able(&out, now_us);
+    count_serving(&out, now_us);
 
-    const struct subject_trace *own = subject_trace_of(self->subject);
-    if (own->measure != NULL)
-        own->measure(self, now_us, &out);
+    const struct subject_trace *hooks = subject_trace_of(self->subject);
+    if (hooks->measure != NULL)
+        hooks->measure(self, now_us, &out);
 
     return out;
 }
@@ -164,8 +167,8 @@ void outage_describe(const struct outage *self, struct text *out) {
         [OUTAGE_MAJORITY] = " lost its majority",
         [OUTAGE_MINORITY] = " began to lead without a majority",
     };
-    const bool named = self->cause != OUTAGE_START && self->cause != OUTAGE_OWN;
+    const bool named = self->cause != OUTAGE_START && self->cause != OUTAGE_CUSTOM;
     text_addf(out, " from %ld.%03ld s on: %s%s", (long)(self->from_us / US_PER_S),
               (long)(self->from_us % US_PER_S / US_PER_MS), named ? node_name(self->node) : "",
-              self->cause == OUTAGE_OWN ? self->words : causes[self->cause]);
+              self->cause == OUTAGE_CUSTOM ? self->description : causes[self->cause]);
 }

@@ -7,8 +7,9 @@
 #include "core/base/time.h"
 #include "core/trace/event.h"
 
-#define MATTERS_US (10 * US_PER_MS) /* any machine delays a thread by a time slice or two */
-enum { PART_OF_TIME = 20 };         /* a twentieth */
+#define SIGNIFICANT_WAIT_US                                                                        \
+    (10 * US_PER_MS)                /* any machine delays a thread by a time slice or two */
+enum { SIGNIFICANT_FRACTION = 20 }; /* a twentieth */
 
 /* Returns how bad it would be to merge a span with the next.  Short spans that lie far back are
  * merged first, since deadlines ask about the recent past. */
@@ -40,8 +41,7 @@ void busy_event(struct busy *self, const struct event *event) {
     /* A foreign trace may have spans that overlap, or that end before they begin. */
     const int64_t last_us = self->span_count > 0 ? self->span[self->span_count - 1].until_us : 0;
     const int64_t from_us = time_min(time_max(event->span_from_us, last_us), event->t_us);
-    self->span[self->span_count++] =
-        (struct busy_span){ from_us, event->t_us, event->core_wait_us };
+    self->span[self->span_count++] = (struct busy_span){ from_us, event->t_us, event->cpu_wait_us };
 }
 
 int64_t busy_share_us(int64_t us, int64_t part, int64_t whole) {
@@ -63,15 +63,15 @@ int64_t busy_waited_us(const struct busy *self, int64_t from_us, int64_t until_u
     return waited_us;
 }
 
-bool busy_changes_time(int64_t waited_us, int64_t length_us) {
-    return waited_us >= time_max(MATTERS_US, length_us / PART_OF_TIME);
+bool busy_is_significant(int64_t waited_us, int64_t length_us) {
+    return waited_us >= time_max(SIGNIFICANT_WAIT_US, length_us / SIGNIFICANT_FRACTION);
 }
 
 bool busy_explains(const struct busy *self, const struct missed_limit *miss) {
-    const int64_t end_us = time_max(miss->lasted_us, miss->until_us);
+    const int64_t end_us = time_max(miss->overrun_until_us, miss->until_us);
     int64_t late_us = time_minus(end_us, miss->until_us);
     if (!miss->has_ended)
         late_us = time_max(late_us, time_minus(miss->until_us, miss->from_us) / 2);
 
-    return busy_waited_us(self, miss->from_us, end_us) >= time_max(late_us, MATTERS_US);
+    return busy_waited_us(self, miss->from_us, end_us) >= time_max(late_us, SIGNIFICANT_WAIT_US);
 }

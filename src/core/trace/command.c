@@ -3,7 +3,7 @@
  *
  * A WHO is a list of nodes: names, or words such as `leader` and `others`.  Those words, and a
  * delay that is counted in timers, can be resolved only when the command runs.  Until then they are
- * kept in `open`.  Where `open` is NULL they are not allowed.
+ * kept in `unresolved`.  Where `unresolved` is NULL they are not allowed.
  */
 #include "core/trace/command.h"
 
@@ -16,23 +16,23 @@
 #include "core/base/time.h"
 #include "core/trace/subject_trace.h"
 
-#define X(symbol, word, takes, bits, syntax, help)                                                 \
-    { word, syntax, help, .shape = (takes), .traits = (bits) },
+#define X(symbol, word, argument_shape, bits, syntax, help)                                        \
+    { word, syntax, help, .shape = (argument_shape), .traits = (bits) },
 const struct command_info command_info[] = { COMMANDS(X) };
 #undef X
 
 #define X(symbol, word, help) word,
-static const char *const who_words[] = { WHO_WORDS(X) };
+static const char *const selector_names[] = { SELECTORS(X) };
 #undef X
 
 const struct note_info note_info[] = {
-    [NOTE_REMARK] = { "remark", "note " },       [NOTE_WARNING] = { "warning", "warning: " },
+    [NOTE_PLAIN] = { "remark", "note " },        [NOTE_WARNING] = { "warning", "warning: " },
     [NOTE_GAVE_UP] = { "gave_up", "gave up: " }, [NOTE_SEPARATED] = { "separated", "note " },
     [NOTE_TIME] = { "time", "note " },           [NOTE_UNDECIDED] = { "undecided", "note " },
 };
 
 /* What may follow the names. */
-static const char *const midway_words[COMMAND_COUNT] = {
+static const char *const deferral_keywords[COMMAND_COUNT] = {
     [COMMAND_KILL] = "mid-answer",
     [COMMAND_PAUSE] = "before-write",
 };
@@ -103,27 +103,27 @@ bool command_warn(const struct command *command, uint32_t bound_ppm, struct text
 
 /* ---- printing ---- */
 
-void who_print(struct node_set names, uint16_t words, struct text *out) {
+void node_list_print(struct node_set names, uint16_t selectors, struct text *out) {
     if (!set_is_empty(names))
         text_addf(out, " %s", short_set(names).data);
-    for (int who = 0; who < WHO_COUNT; who++) {
-        if ((words >> who & 1) != 0)
-            text_addf(out, " %s", who_words[who]);
+    for (int selector = 0; selector < SELECTOR_COUNT; selector++) {
+        if ((selectors >> selector & 1) != 0)
+            text_addf(out, " %s", selector_names[selector]);
     }
 }
 
-void command_print_nodes(const struct command *command, const struct unresolved *open,
+void command_print_nodes(const struct command *command, const struct unresolved *unresolved,
                          struct text *out) {
-    const bool has_target = command_has_target(command, open);
-    if (has_target && command->says_on) {
-        who_print(command->target, who_of_target(command, open), out);
+    const bool has_target = command_has_target(command, unresolved);
+    if (has_target && command->is_target_first) {
+        node_list_print(command->target, command_target_selector(command, unresolved), out);
         text_add(out, " on");
     }
 
-    who_print(command->who, open->who[0], out);
-    if (has_target && !command->says_on) {
+    node_list_print(command->nodes, unresolved->selectors[0], out);
+    if (has_target && !command->is_target_first) {
         text_add(out, " to");
-        who_print(command->target, who_of_target(command, open), out);
+        node_list_print(command->target, command_target_selector(command, unresolved), out);
     }
 }
 
@@ -131,32 +131,32 @@ void command_print(const struct command *command, struct text *out) {
     command_print_unresolved(command, &(struct unresolved){ 0 }, out);
 }
 
-void command_print_unresolved(const struct command *command, const struct unresolved *open,
+void command_print_unresolved(const struct command *command, const struct unresolved *unresolved,
                               struct text *out) {
     const enum command_shape shape = command_info_of(command)->shape;
     const bool links = command_affects_links(command);
     /* A duration is either plain microseconds or a multiple of a timer, such as the lease. */
-    const bool counted = open->delay.unit != DURATION_US;
-    const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || counted);
+    const bool is_symbolic = unresolved->delay.unit != DURATION_US;
+    const bool slow = shape == SHAPE_DISK && (command->delay_us > 0 || is_symbolic);
 
     text_add(out, command_word(command));
-    if (shape == SHAPE_OWN) {
-        command->own_info->print(command, open, out);
+    if (shape == SHAPE_CUSTOM) {
+        command->custom_info->print(command, unresolved, out);
         return;
     }
 
     if (!links && shape != SHAPE_GROUPS)
-        command_print_nodes(command, open, out);
+        command_print_nodes(command, unresolved, out);
 
     for (uint8_t i = 0; shape == SHAPE_GROUPS && i < command->group_count; i++) {
         if (i > 0)
             text_add(out, " |");
-        who_print(command->group[i], open->who[i], out);
+        node_list_print(command->group[i], unresolved->selectors[i], out);
     }
 
     /* A midway kill or pause takes effect only in the node's next answer or write. */
-    if (command_is_midway(command))
-        text_addf(out, " %s", midway_words[command->kind]);
+    if (command_is_deferred(command))
+        text_addf(out, " %s", deferral_keywords[command->kind]);
     if (command->kind == COMMAND_UNPLUG && command->is_ifdown)
         text_add(out, " ifdown");
     if (shape == SHAPE_DRIFT)
@@ -175,7 +175,9 @@ void command_print_unresolved(const struct command *command, const struct unreso
         text_add(out, " slow");
     if (shape == SHAPE_DURATION || slow)
         text_addf(out, " %s",
-                  (counted ? short_counted(open->delay) : short_duration(command->delay_us)).data);
+                  (is_symbolic ? short_symbolic_duration(unresolved->delay)
+                               : short_duration(command->delay_us))
+                      .data);
     if (shape == SHAPE_PERCENT)
         text_addf(out, " %s", short_decimal(command->ppm, PPM_PER_ONE / 100).data);
 
@@ -186,20 +188,22 @@ void command_print_unresolved(const struct command *command, const struct unreso
 
     /* The link comes last, unless the command applies to all links.  Each end is either a node,
      * or NODE_NONE with a word in open->who[0] (from) or open->who[1] (to). */
-    if (!links || (command->from == NODE_NONE && open->who[0] == 0))
+    if (!links || (command->from == NODE_NONE && unresolved->selectors[0] == 0))
         return;
 
-    who_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from), open->who[0], out);
+    node_list_print(command->from == NODE_NONE ? SET_EMPTY : set_of(command->from),
+                    unresolved->selectors[0], out);
     if (!command_is_two_way(command))
         text_add(out, " >");
-    who_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to), open->who[1], out);
+    node_list_print(command->to == NODE_NONE ? SET_EMPTY : set_of(command->to),
+                    unresolved->selectors[1], out);
 }
 
 /* ---- reading ---- */
 
-bool who_uses(const struct unresolved *open, unsigned words) {
+bool selectors_in_use(const struct unresolved *unresolved, unsigned selectors) {
     for (int i = 0; i < NODES_MAX; i++) {
-        if ((open->who[i] & words) != 0)
+        if ((unresolved->selectors[i] & selectors) != 0)
             return true;
     }
     return false;
@@ -209,123 +213,136 @@ bool who_uses(const struct unresolved *open, unsigned words) {
 static bool is_last_argument(const struct reader *in) {
     struct reader ahead = *in;
     const char *skipped;
-    (void)reader_any(&ahead, &skipped);
-    return !reader_more(&ahead) || reader_is(&ahead, "within") || reader_is(&ahead, "for");
+    (void)reader_any_word(&ahead, &skipped);
+    return !reader_has_word(&ahead) || reader_word_equals(&ahead, "within") ||
+           reader_word_equals(&ahead, "for");
 }
 
-uint16_t who_read_word(struct reader *in, unsigned used, bool needs_more) {
-    const char *leader = who_words[WHO_LEADER];
-    for (int who = 0; who < WHO_COUNT; who++) {
+uint16_t selector_read(struct reader *in, unsigned used, bool needs_more) {
+    const char *leader = selector_names[SELECTOR_LEADER];
+    for (int selector = 0; selector < SELECTOR_COUNT; selector++) {
         /* `store` may turn out to be the beginning of `store leader`, and is offered for both. */
-        const bool is_offered = who == WHO_STORE_LEADER && (used >> WHO_STORE & 1) == 0;
+        const bool is_offered =
+            selector == SELECTOR_STORE_LEADER && (used >> SELECTOR_STORE & 1) == 0;
         /* Few clusters have other kinds, and few scenarios need `old-leader`, so these words are
          * offered only for a similar one. */
-        const bool is_similar = reader_starts(in, (const char[]){ who_words[who][0], '\0' }) &&
-                                !reader_is(in, who_words[WHO_OTHERS]) && !reader_is(in, "within");
-        const bool is_rare = (WHO_KIND_WORDS >> who & 1) != 0 || who == WHO_OLD_LEADER;
-        const bool is_remote = is_rare && !is_similar;
-        if ((used >> who & 1) != 0 || is_offered || is_remote || !reader_word(in, who_words[who]))
+        const bool is_similar =
+            reader_starts_with_any(in, (const char[]){ selector_names[selector][0], '\0' }) &&
+            !reader_word_equals(in, selector_names[SELECTOR_OTHERS]) &&
+            !reader_word_equals(in, "within");
+        const bool is_rare =
+            (SELECTORS_KIND >> selector & 1) != 0 || selector == SELECTOR_OLD_LEADER;
+        const bool is_hidden = is_rare && !is_similar;
+        if ((used >> selector & 1) != 0 || is_offered || is_hidden ||
+            !reader_word(in, selector_names[selector]))
             continue;
 
-        const bool may_go_on = who == WHO_STORE && (used >> WHO_STORE_LEADER & 1) == 0 &&
-                               !(needs_more && reader_is(in, leader) && is_last_argument(in));
-        return (uint16_t)(1u << (may_go_on && reader_word(in, leader) ? WHO_STORE_LEADER : who));
+        const bool may_continue =
+            selector == SELECTOR_STORE && (used >> SELECTOR_STORE_LEADER & 1) == 0 &&
+            !(needs_more && reader_word_equals(in, leader) && is_last_argument(in));
+        return (uint16_t)(1u << (may_continue && reader_word(in, leader) ? SELECTOR_STORE_LEADER
+                                                                         : selector));
     }
 
     return 0;
 }
 
 /* Reads a word such as `leader` into the i-th WHO of the statement.  Returns false if none is
- * next, if the statement has used it already, or if `open` is NULL. */
-static bool read_who_word(struct reader *in, int i, bool needs_more, struct unresolved *open) {
+ * next, if the statement has used it already, or if `unresolved` is NULL. */
+static bool read_selector(struct reader *in, int i, bool needs_more,
+                          struct unresolved *unresolved) {
     unsigned used = 0;
-    if (open == NULL)
+    if (unresolved == NULL)
         return false;
 
     for (int k = 0; k <= i; k++)
-        used |= open->who[k];
+        used |= unresolved->selectors[k];
 
-    const uint16_t word = who_read_word(in, used, needs_more);
-    open->who[i] |= word;
+    const uint16_t word = selector_read(in, used, needs_more);
+    unresolved->selectors[i] |= word;
     return word != 0;
 }
 
-bool who_read(struct reader *in, int i, struct unresolved *open, struct node_set *names) {
+bool node_list_read(struct reader *in, int i, struct unresolved *unresolved,
+                    struct node_set *names) {
     *names = SET_EMPTY;
     for (uint8_t node;;) {
         if (reader_node(in, &node))
             *names = set_with(*names, node);
-        else if (!read_who_word(in, i, false, open))
+        else if (!read_selector(in, i, false, unresolved))
             break;
     }
 
-    return !set_is_empty(*names) || (open != NULL && open->who[i] != 0);
+    return !set_is_empty(*names) || (unresolved != NULL && unresolved->selectors[i] != 0);
 }
 
 /* Reads the link at the end of a command: "A > B" for a link fault, "A B" for a pair, and either
  * for `cut` and `heal`.  Only `cut` and a pair require one; without it, the others apply to all
  * links.  Returns false if the syntax is wrong. */
-static bool read_link(struct reader *in, struct command *out, struct unresolved *open) {
+static bool read_link(struct reader *in, struct command *out, struct unresolved *unresolved) {
     const enum command_shape shape = command_info_of(out)->shape;
-    if (!reader_node(in, &out->from) && !read_who_word(in, 0, true, open))
-        return shape != SHAPE_CUT && shape != SHAPE_PAIR && !reader_more(in);
+    if (!reader_node(in, &out->from) && !read_selector(in, 0, true, unresolved))
+        return shape != SHAPE_CUT && shape != SHAPE_PAIR && !reader_has_word(in);
 
     out->one_way = shape != SHAPE_PAIR && reader_word(in, ">");
     if (!out->one_way && !command_is_two_way(out))
         return false;
-    return reader_node(in, &out->to) || read_who_word(in, 1, false, open);
+    return reader_node(in, &out->to) || read_selector(in, 1, false, unresolved);
 }
 
 /* Reads a duration.  A plain time goes into the command; one that is counted in timers goes into
- * `open`.  Returns false if there is none. */
-static bool read_delay(struct reader *in, struct command *out, struct unresolved *open) {
+ * `unresolved`.  Returns false if there is none. */
+static bool read_delay(struct reader *in, struct command *out, struct unresolved *unresolved) {
     struct duration delay;
-    if (open == NULL)
+    if (unresolved == NULL)
         return reader_duration(in, &out->delay_us);
-    if (!reader_counted(in, &delay))
+    if (!reader_symbolic_duration(in, &delay))
         return false;
     if (delay.unit == DURATION_US)
         out->delay_us = delay.amount;
     else
-        open->delay = delay;
+        unresolved->delay = delay;
 
     return true;
 }
 
 /* Reads the one node that is the target of a command. */
-static bool read_target(struct reader *in, struct command *out, struct unresolved *open) {
-    const unsigned many = (WHO_GROUP_WORDS & ~(1u << WHO_NEXT)) | WHO_STORE_WORDS | 1u << WHO_ALL;
+static bool read_target(struct reader *in, struct command *out, struct unresolved *unresolved) {
+    const unsigned many =
+        (SELECTORS_GROUP & ~(1u << SELECTOR_NEXT)) | SELECTORS_STORE | 1u << SELECTOR_ALL;
     uint8_t node;
     if (reader_node(in, &node)) {
         out->target = set_of(node);
         return true;
     }
 
-    if (open == NULL)
+    if (unresolved == NULL)
         return false;
-    open->who[WHO_INDEX_TARGET] = who_read_word(in, many | open->who[0], false);
-    return open->who[WHO_INDEX_TARGET] != 0;
+    unresolved->selectors[NODE_LIST_TARGET] =
+        selector_read(in, many | unresolved->selectors[0], false);
+    return unresolved->selectors[NODE_LIST_TARGET] != 0;
 }
 
-bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *open) {
-    if (out->says_on && !(read_target(in, out, open) && reader_word(in, "on")))
+bool command_read_nodes(struct reader *in, struct command *out, struct unresolved *unresolved) {
+    if (out->is_target_first && !(read_target(in, out, unresolved) && reader_word(in, "on")))
         return false;
 
-    in->named = SET_EMPTY;
-    if (!who_read(in, 0, open, &out->who))
+    in->used_nodes = SET_EMPTY;
+    if (!node_list_read(in, 0, unresolved, &out->nodes))
         return false;
-    if (out->says_on || !reader_word(in, "to"))
+    if (out->is_target_first || !reader_word(in, "to"))
         return true;
 
-    in->named = SET_EMPTY;
-    return read_target(in, out, open);
+    in->used_nodes = SET_EMPTY;
+    return read_target(in, out, unresolved);
 }
 
 /* Reads a signed percentage such as -2.5%, or a bare number of parts per million. */
 static bool read_drift(struct reader *in, int32_t *out_ppm) {
     struct reader ahead = *in;
     const char *word = "";
-    const size_t length = reader_any(&ahead, &word), sign = reader_starts(in, "+-") ? 1 : 0;
+    const size_t length = reader_any_word(&ahead, &word),
+                 sign = reader_starts_with_any(in, "+-") ? 1 : 0;
     uint32_t size_ppm;
     if (length > sign && word[length - 1] == '%' &&
         text_parse_percent(word + sign, length - sign, &size_ppm) &&
@@ -346,59 +363,60 @@ static bool read_drift(struct reader *in, int32_t *out_ppm) {
 
 /* Reads what follows the word of a command of the kind out->kind.  Returns false if it does not
  * fit the command's shape. */
-static bool read_arguments(struct reader *in, struct command *out, struct unresolved *open) {
-    const char *midway = midway_words[out->kind];
+static bool read_arguments(struct reader *in, struct command *out, struct unresolved *unresolved) {
+    const char *deferral = deferral_keywords[out->kind];
     switch (command_info_of(out)->shape) {
     case SHAPE_PLAIN:
         return true;
     case SHAPE_HEAL:
     case SHAPE_CUT:
     case SHAPE_PAIR:
-        return read_link(in, out, open);
+        return read_link(in, out, unresolved);
     case SHAPE_DURATION:
-        return read_delay(in, out, open) && read_link(in, out, open);
+        return read_delay(in, out, unresolved) && read_link(in, out, unresolved);
     case SHAPE_PERCENT:
-        return reader_percent(in, &out->ppm) && read_link(in, out, open);
+        return reader_percent(in, &out->ppm) && read_link(in, out, unresolved);
     case SHAPE_TEXT:
-        return reader_text(in, out->note, sizeof out->note);
+        return reader_rest_of_line(in, out->note, sizeof out->note);
     case SHAPE_MESSAGE:
-        return who_read(in, 0, open, &out->who) && reader_object(in, out->body, sizeof out->body);
-    case SHAPE_OWN:
-        return out->own_info->read(in, out, open);
-    case SHAPE_WHO:
+        return node_list_read(in, 0, unresolved, &out->nodes) &&
+               reader_json_message(in, out->body, sizeof out->body);
+    case SHAPE_CUSTOM:
+        return out->custom_info->read(in, out, unresolved);
+    case SHAPE_NODES:
         if (command_has(out, HAS_TARGET))
-            return command_read_nodes(in, out, open);
-        if (!who_read(in, 0, open, &out->who))
+            return command_read_nodes(in, out, unresolved);
+        if (!node_list_read(in, 0, unresolved, &out->nodes))
             return false;
         if (out->kind == COMMAND_KILL)
-            out->mid_answer = reader_word(in, midway);
+            out->mid_response = reader_word(in, deferral);
         if (out->kind == COMMAND_UNPLUG)
             out->is_ifdown = reader_word(in, "ifdown");
         if (out->kind == COMMAND_PAUSE)
-            out->before_write = reader_word(in, midway);
+            out->before_write = reader_word(in, deferral);
         return true;
     case SHAPE_GROUPS:
         /* Groups are separated by "|".  out->group has NODES_MAX places, and command_read() has
          * set group_count to 0. */
         do {
-            if (!who_read(in, out->group_count, open, &out->group[out->group_count]))
+            if (!node_list_read(in, out->group_count, unresolved, &out->group[out->group_count]))
                 return false;
         } while (++out->group_count < NODES_MAX && reader_word(in, "|"));
         return true;
     case SHAPE_DRIFT:
-        return who_read(in, 0, open, &out->who) && read_drift(in, &out->drift_ppm);
+        return node_list_read(in, 0, unresolved, &out->nodes) && read_drift(in, &out->drift_ppm);
     case SHAPE_CLOCK:
-        return who_read(in, 0, open, &out->who) &&
+        return node_list_read(in, 0, unresolved, &out->nodes) &&
                (reader_word(in, "resync") || reader_offset(in, &out->step_us));
     case SHAPE_DISK:
-        if (!who_read(in, 0, open, &out->who))
+        if (!node_list_read(in, 0, unresolved, &out->nodes))
             return false;
         if (reader_word(in, "slow"))
-            return read_delay(in, out, open);
+            return read_delay(in, out, unresolved);
         out->fails = reader_word(in, "fails");
         out->is_full = !out->fails && reader_word(in, "full");
         out->fails |= out->is_full;
-        if (out->is_full && reader_starts(in, "\""))
+        if (out->is_full && reader_starts_with_any(in, "\""))
             return reader_quoted(in, out->volume, sizeof out->volume);
         out->hangs = !out->fails && reader_word(in, "hangs");
         return out->fails || out->hangs || reader_word(in, "works");
@@ -408,11 +426,11 @@ static bool read_arguments(struct reader *in, struct command *out, struct unreso
 }
 
 static bool read_keyword(struct reader *in, const struct command_info *info) {
-    const bool is_offered = (info->traits & IS_UNLISTED) == 0 || reader_is(in, info->word);
+    const bool is_offered = (info->traits & IS_UNLISTED) == 0 || reader_word_equals(in, info->word);
     return is_offered && reader_word(in, info->word);
 }
 
-bool command_read(struct reader *in, struct command *out, struct unresolved *open) {
+bool command_read(struct reader *in, struct command *out, struct unresolved *unresolved) {
     const struct command_info *info;
     int index = 0;
     while ((info = subjects_command(index)) != NULL && !read_keyword(in, info))
@@ -421,15 +439,15 @@ bool command_read(struct reader *in, struct command *out, struct unresolved *ope
         return false;
 
     memset(out, 0, sizeof *out);
-    if (open != NULL)
-        memset(open, 0, sizeof *open);
-    out->kind = index < COMMAND_OWN ? (enum command_kind)index : COMMAND_OWN;
-    if (out->kind == COMMAND_OWN)
-        out->own_info = info;
+    if (unresolved != NULL)
+        memset(unresolved, 0, sizeof *unresolved);
+    out->kind = index < COMMAND_CUSTOM ? (enum command_kind)index : COMMAND_CUSTOM;
+    if (out->kind == COMMAND_CUSTOM)
+        out->custom_info = info;
     out->from = NODE_NONE;
     out->to = NODE_NONE;
 
-    return read_arguments(in, out, open) || reader_fail(in);
+    return read_arguments(in, out, unresolved) || reader_fail(in);
 }
 
 bool command_parse(const char *string, uint8_t nodes, struct command *out) {
@@ -449,7 +467,7 @@ struct command command_note(enum note_kind kind, const char *text) {
     struct command command = {
         .kind = COMMAND_NOTE, .note_kind = (uint8_t)kind, .from = NODE_NONE, .to = NODE_NONE
     };
-    struct text note = text_in(command.note, sizeof command.note);
+    struct text note = text_init(command.note, sizeof command.note);
     text_add_n(&note, text, strcspn(text, "#"));
     return command;
 }

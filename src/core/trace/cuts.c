@@ -13,8 +13,8 @@ static struct node_set partitioned_from(const struct command *command, uint8_t n
     struct node_set earlier = SET_EMPTY;
     for (uint8_t i = 0; i < command->group_count; i++) {
         if (set_has(command->group[i], node))
-            return set_or(earlier, set_minus(set_all(NODES_MAX), command->group[i]));
-        earlier = set_or(earlier, command->group[i]);
+            return set_union(earlier, set_minus(set_all(NODES_MAX), command->group[i]));
+        earlier = set_union(earlier, command->group[i]);
     }
 
     return earlier;
@@ -35,12 +35,12 @@ static struct node_set severed_after(const struct command *command, uint8_t from
         return command->from == NODE_NONE ? SET_EMPTY : set_minus(now, named);
     case COMMAND_CUT:
     case COMMAND_HOLD:
-        return set_or(now, named);
+        return set_union(now, named);
     case COMMAND_UNPLUG:
     case COMMAND_PLUG:
         return now;
     case COMMAND_ISOLATE:
-        return set_has(command->who, from) ? set_all(NODES_MAX) : set_or(now, command->who);
+        return set_has(command->nodes, from) ? set_all(NODES_MAX) : set_union(now, command->nodes);
     case COMMAND_PARTITION:
         return partitioned_from(command, from);
     default:
@@ -48,31 +48,31 @@ static struct node_set severed_after(const struct command *command, uint8_t from
     }
 }
 
-bool cuts_command(struct cuts *self, const struct command *command) {
+bool cuts_apply(struct cuts *self, const struct command *command) {
     if (!command_changes_cuts(command))
         return false;
 
     if (command->kind == COMMAND_UNPLUG)
-        self->unplugged = set_or(self->unplugged, command->who);
+        self->unplugged = set_union(self->unplugged, command->nodes);
     if (command->kind == COMMAND_PLUG)
-        self->unplugged = set_minus(self->unplugged, command->who);
+        self->unplugged = set_minus(self->unplugged, command->nodes);
     if (command_heals_all(command))
         self->unplugged = SET_EMPTY;
 
     for (uint8_t from = 0; from < self->nodes; from++) {
         const struct node_set others = set_without(set_all(self->nodes), from);
-        const struct node_set worked = set_minus(others, self->blocked[from]);
+        const struct node_set was_working = set_minus(others, self->blocked[from]);
         const struct node_set unplugged = set_has(self->unplugged, from) ? others : self->unplugged;
 
         const struct node_set severed =
-            set_and(others, severed_after(command, from, self->severed[from]));
-        const struct node_set blocked = set_and(others, set_or(severed, unplugged));
-        const struct node_set carried = set_or(worked, self->held[from]);
+            set_intersect(others, severed_after(command, from, self->severed[from]));
+        const struct node_set blocked = set_intersect(others, set_union(severed, unplugged));
+        const struct node_set carried = set_union(was_working, self->held[from]);
         const struct node_set held =
-            set_and(severed, command->kind == COMMAND_HOLD ? carried : self->held[from]);
+            set_intersect(severed, command->kind == COMMAND_HOLD ? carried : self->held[from]);
 
         /* These links lose the messages that are on them. */
-        struct node_set lost = set_and(carried, set_minus(blocked, held));
+        struct node_set lost = set_intersect(carried, set_minus(blocked, held));
         while (!set_is_empty(lost))
             self->generation[from][set_pop(&lost)]++;
 
@@ -112,7 +112,7 @@ struct node_set cuts_group(const struct cuts *self, struct node_set among, uint8
     for (uint8_t next = node; next != NODE_NONE; next = set_first(set_minus(group, done))) {
         if (set_is_empty(set_minus(among, group)))
             break;
-        group = set_or(group, set_and(among, cuts_mutual(self, next)));
+        group = set_union(group, set_intersect(among, cuts_mutual(self, next)));
         done = set_with(done, next);
     }
 
@@ -154,7 +154,7 @@ struct cuts cuts_without_held(const struct cuts *self) {
         rest.severed[from] = set_minus(self->severed[from], self->held[from]);
         rest.held[from] = SET_EMPTY;
         if (!set_has(self->unplugged, from))
-            rest.blocked[from] = set_or(rest.severed[from], self->unplugged);
+            rest.blocked[from] = set_union(rest.severed[from], self->unplugged);
     }
 
     return rest;

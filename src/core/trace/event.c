@@ -14,10 +14,10 @@
 const struct event_info event_info[] = { EVENTS(X) };
 #undef X
 
-enum role role_by_name(const char *word) {
-    if (text_equal(word, "leader"))
+enum role role_by_name(const char *name) {
+    if (text_equal(name, "leader"))
         return ROLE_LEADER;
-    return text_equal(word, "candidate") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
+    return text_equal(name, "candidate") ? ROLE_CANDIDATE : ROLE_FOLLOWER;
 }
 
 void event_add_statement(const char *statement, const struct timers *timers, struct text *out) {
@@ -27,7 +27,8 @@ void event_add_statement(const char *statement, const struct timers *timers, str
         struct reader word;
         reader_init(&word, at, length, NODES_MAX);
 
-        const bool is_multiple = *at >= '0' && *at <= '9' && reader_counted(&word, &duration) &&
+        const bool is_multiple = *at >= '0' && *at <= '9' &&
+                                 reader_symbolic_duration(&word, &duration) &&
                                  duration.unit != DURATION_US;
         const int64_t us = is_multiple ? timers_duration_us(timers, duration) : 0;
         /* A timer that the run does not have is 0, and is left as it was written. */

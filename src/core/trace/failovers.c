@@ -11,11 +11,11 @@
 
 /* Makes `leader` the one whose loss is watched.  The links that it lacks already are no fault that
  * struck it. */
-static void begin_reign(struct failovers *self, uint8_t leader) {
+static void track_new_leader(struct failovers *self, uint8_t leader) {
     self->leader = leader;
     self->lost_us = TIME_PAST;
-    self->struck_us = TIME_PAST;
-    self->spared_us = TIME_PAST;
+    self->fault_start_us = TIME_PAST;
+    self->fault_end_us = TIME_PAST;
     self->is_shutting_down = false;
     for (int i = 0; i < NODES_MAX; i++)
         self->cut_us[i] = TIME_PAST;
@@ -24,8 +24,8 @@ static void begin_reign(struct failovers *self, uint8_t leader) {
 void failovers_init(struct failovers *self, bool has_many_leaders) {
     *self = (struct failovers){ .has_many_leaders = has_many_leaders,
                                 .first_leader = NODE_NONE,
-                                .faulted_us = TIME_PAST };
-    begin_reign(self, NODE_NONE);
+                                .last_command_us = TIME_PAST };
+    track_new_leader(self, NODE_NONE);
 }
 
 /* Returns the nodes with which `node` has no link that works both ways. */
@@ -54,7 +54,7 @@ static bool reaches_majority(const struct state *state, uint8_t node) {
 
 /* Does a fault keep the leader from its work now?  Being stopped by a peer is none, but the answer
  * to one. */
-static bool is_struck(const struct failovers *self, const struct state *state) {
+static bool leader_has_fault(const struct failovers *self, const struct state *state) {
     const struct state_node *node = &state->node[self->leader];
     if ((!node->live && node->stop_cause != STOP_BY_PEER) || node->paused || node->is_restarting ||
         self->is_shutting_down)
@@ -68,54 +68,55 @@ static bool is_struck(const struct failovers *self, const struct state *state) {
 
 /* Is the last fault that struck the leader to blame for what happens at t_us?  It is while it
  * lasts, and for the time of one election after its end, since it may have set one off. */
-static bool blames_fault(const struct failovers *self, const struct state *state, int64_t t_us) {
-    if (self->struck_us == TIME_PAST)
+static bool is_caused_by_fault(const struct failovers *self, const struct state *state,
+                               int64_t t_us) {
+    if (self->fault_start_us == TIME_PAST)
         return false;
-    return t_us <= time_plus(self->spared_us, state->elect.timers.vote_timeout_us);
+    return t_us <= time_plus(self->fault_end_us, state->elect.timers.vote_timeout_us);
 }
 
 /* Notes that a fault strikes the leader at t_us.  If it has lost its leadership already, the
  * failover has begun before. */
-static void strike(struct failovers *self, int64_t t_us) {
-    if (self->spared_us == TIME_NEVER || self->lost_us != TIME_PAST)
+static void record_fault(struct failovers *self, int64_t t_us) {
+    if (self->fault_end_us == TIME_NEVER || self->lost_us != TIME_PAST)
         return;
-    self->struck_us = t_us;
-    self->spared_us = TIME_NEVER;
+    self->fault_start_us = t_us;
+    self->fault_end_us = TIME_NEVER;
 }
 
-static enum strike strike_of(const struct state *state, const struct command *command,
-                             uint8_t leader) {
-    const struct subject_trace *own = subject_trace_of(state->subject);
-    if (command->kind == COMMAND_OWN && own->strikes != NULL)
-        return own->strikes(state, command, leader);
+static enum fault_effect effect_on_leader(const struct state *state, const struct command *command,
+                                          uint8_t leader) {
+    const struct subject_trace *hooks = subject_trace_of(state->subject);
+    if (command->kind == COMMAND_CUSTOM && hooks->effect_on_leader != NULL)
+        return hooks->effect_on_leader(state, command, leader);
 
     const bool leaves = command->kind == COMMAND_SHUTDOWN || command->kind == COMMAND_RESIGN;
-    return leaves && set_has(command->who, leader) ? STRIKE_HITS : STRIKE_MISSES;
+    return leaves && set_has(command->nodes, leader) ? FAULT_EFFECT_HIT : FAULT_EFFECT_NONE;
 }
 
 /* The traffic that an obstruction stops may not matter, so a failover counts from a later fault
  * that surely does. */
-static void prefer_sure_fault(struct failovers *self, const struct state *state,
-                              const struct command *command) {
+static void prefer_definite_fault(struct failovers *self, const struct state *state,
+                                  const struct command *command) {
     const bool stops = command_kills(command->kind) || command->kind == COMMAND_PAUSE ||
                        command->kind == COMMAND_SHUTDOWN;
-    const bool is_sure =
-        stops ? set_has(command->who, self->leader)
+    const bool is_definite =
+        stops ? set_has(command->nodes, self->leader)
               : command_has(command, CUTS_LINKS) && !reaches_majority(state, self->leader);
-    if (!is_sure || !set_has(self->obstructed, self->leader) || self->lost_us != TIME_PAST)
+    if (!is_definite || !set_has(self->obstructed, self->leader) || self->lost_us != TIME_PAST)
         return;
 
     self->obstructed = SET_EMPTY;
-    self->spared_us = time_min(self->spared_us, state->now_us);
+    self->fault_end_us = time_min(self->fault_end_us, state->now_us);
 }
 
-void failovers_command(struct failovers *self, const struct state *state,
-                       const struct command *command) {
+void failovers_on_command(struct failovers *self, const struct state *state,
+                          const struct command *command) {
     if (self->leader == NODE_NONE || self->has_many_leaders)
         return;
 
     if (command_disturbs(command))
-        self->faulted_us = state->now_us;
+        self->last_command_us = state->now_us;
 
     const struct node_set cut = cut_from(state, self->leader);
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
@@ -125,28 +126,28 @@ void failovers_command(struct failovers *self, const struct state *state,
             self->cut_us[i] = state->now_us;
     }
     self->cut = cut;
-    prefer_sure_fault(self, state, command);
+    prefer_definite_fault(self, state, command);
 
-    switch (strike_of(state, command, self->leader)) {
-    case STRIKE_HITS:
-        strike(self, state->now_us);
+    switch (effect_on_leader(state, command, self->leader)) {
+    case FAULT_EFFECT_HIT:
+        record_fault(self, state->now_us);
         self->is_shutting_down |= command->kind == COMMAND_SHUTDOWN;
         break;
-    case STRIKE_OBSTRUCTS:
+    case FAULT_EFFECT_OBSTRUCT:
         self->obstructed = set_of(self->leader);
         break;
-    case STRIKE_CLEARS:
+    case FAULT_EFFECT_CLEAR:
         self->obstructed = SET_EMPTY;
         break;
-    case STRIKE_MISSES:
+    case FAULT_EFFECT_NONE:
         break;
     }
 }
 
-void failovers_wiped(struct failovers *self, const struct state *state, uint8_t node,
-                     int64_t t_us) {
-    if (self->leader != NODE_NONE && set_has(state->voters.with[STANDING_STORE], node))
-        strike(self, t_us);
+void failovers_on_wipe(struct failovers *self, const struct state *state, uint8_t node,
+                       int64_t t_us) {
+    if (self->leader != NODE_NONE && set_has(state->voters.by_status[VOTER_STATUS_STORE], node))
+        record_fault(self, t_us);
 }
 
 /* Is `one` rather the failover time of a run than `other`? */
@@ -159,13 +160,13 @@ static bool outranks(const struct failover *one, const struct failover *other) {
 /* Is the last of all faults one that had cut a link of the leader by lost_us?  After a later fault
  * nobody knows which is to blame.  A cut that partitions the other node from the majority has
  * struck that node, and the built-in election gets round any. */
-static bool blames_last_cut(const struct failovers *self, const struct state *state,
-                            int64_t lost_us) {
-    if (state->subject->has_known_rules || self->faulted_us > lost_us)
+static bool is_caused_by_last_cut(const struct failovers *self, const struct state *state,
+                                  int64_t lost_us) {
+    if (state->subject->has_known_rules || self->last_command_us > lost_us)
         return false;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (self->cut_us[i] != TIME_PAST && self->cut_us[i] == self->faulted_us &&
+        if (self->cut_us[i] != TIME_PAST && self->cut_us[i] == self->last_command_us &&
             reaches_majority(state, i))
             return true;
     }
@@ -181,12 +182,12 @@ static void count_failover(struct failovers *self, const struct state *state, in
     const int64_t lost_us = self->lost_us != TIME_PAST ? self->lost_us : t_us;
     int64_t from_us = lost_us;
     bool is_by_fault = true;
-    if (blames_fault(self, state, lost_us))
-        from_us = self->struck_us;
+    if (is_caused_by_fault(self, state, lost_us))
+        from_us = self->fault_start_us;
     else if (self->cut_us[successor] != TIME_PAST)
         from_us = time_min(self->cut_us[successor], lost_us);
-    else if (blames_last_cut(self, state, lost_us))
-        from_us = self->faulted_us;
+    else if (is_caused_by_last_cut(self, state, lost_us))
+        from_us = self->last_command_us;
     else
         is_by_fault = false;
 
@@ -199,30 +200,30 @@ static void count_failover(struct failovers *self, const struct state *state, in
 }
 
 /* Notes whether a fault strikes the leader at t_us, and whether it can still act. */
-static void watch_leader(struct failovers *self, const struct state *state, int64_t t_us,
-                         struct node_set leaders) {
+static void update_leader(struct failovers *self, const struct state *state, int64_t t_us,
+                          struct node_set leaders) {
     const bool leads = set_has(leaders, self->leader);
     if (leads)
         self->lost_us = TIME_PAST;
 
     self->is_shutting_down &= state->node[self->leader].live;
-    if (is_struck(self, state))
-        strike(self, t_us);
-    else if (self->spared_us == TIME_NEVER)
-        self->spared_us = t_us;
+    if (leader_has_fault(self, state))
+        record_fault(self, t_us);
+    else if (self->fault_end_us == TIME_NEVER)
+        self->fault_end_us = t_us;
 
     if (!leads && self->lost_us == TIME_PAST)
         self->lost_us = t_us;
 }
 
 /* Does the election of `elected` change nothing about whose loss is watched, and since when? */
-static bool reign_goes_on(const struct failovers *self, const struct state *state,
-                          uint8_t elected) {
+static bool keeps_tracked_leader(const struct failovers *self, const struct state *state,
+                                 uint8_t elected) {
     if (self->leader == NODE_NONE || self->lost_us != TIME_PAST)
         return false;
 
     /* A new lease does not undo a fault that still strikes the leader. */
-    const bool fault_lasts = self->spared_us == TIME_NEVER;
+    const bool fault_lasts = self->fault_end_us == TIME_NEVER;
     if (elected == self->leader)
         return fault_lasts;
     return !fault_lasts && reaches_majority(state, self->leader) &&
@@ -230,7 +231,7 @@ static bool reign_goes_on(const struct failovers *self, const struct state *stat
 }
 
 /* Where many lead, none takes the place of another.  All that can be lost is the last of them. */
-static void follow_primaries(struct failovers *self, int64_t t_us, struct node_set primaries) {
+static void track_primaries(struct failovers *self, int64_t t_us, struct node_set primaries) {
     if (set_is_empty(primaries)) {
         if (self->leader != NODE_NONE && self->lost_us == TIME_PAST)
             self->lost_us = t_us;
@@ -239,28 +240,28 @@ static void follow_primaries(struct failovers *self, int64_t t_us, struct node_s
 
     if (self->leader == NODE_NONE)
         self->first_leader = set_first(primaries);
-    begin_reign(self, set_first(primaries));
+    track_new_leader(self, set_first(primaries));
 }
 
 void failovers_update(struct failovers *self, const struct state *state, int64_t t_us,
-                      struct node_set leaders, struct node_set able, uint8_t elected) {
+                      struct node_set leaders, struct node_set serving, uint8_t elected) {
     if (state->separated_us < t_us)
         return;
 
     if (self->has_many_leaders) {
-        follow_primaries(self, t_us, leaders);
+        track_primaries(self, t_us, leaders);
         return;
     }
 
     if (self->leader != NODE_NONE)
-        watch_leader(self, state, t_us, leaders);
+        update_leader(self, state, t_us, leaders);
 
     /* Without an election, a node that has been leading beside the leader may be left over. */
     uint8_t successor = elected;
     const bool is_vacant = self->leader == NODE_NONE || self->lost_us != TIME_PAST;
-    if (successor == NODE_NONE && is_vacant && !set_is_empty(able))
-        successor = set_first(able);
-    if (successor == NODE_NONE || reign_goes_on(self, state, successor))
+    if (successor == NODE_NONE && is_vacant && !set_is_empty(serving))
+        successor = set_first(serving);
+    if (successor == NODE_NONE || keeps_tracked_leader(self, state, successor))
         return;
 
     /* The end of a split brain, in which one of two leaders remains, is no failover. */
@@ -270,7 +271,7 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
 
     if (self->leader == NODE_NONE)
         self->first_leader = successor;
-    begin_reign(self, successor);
+    track_new_leader(self, successor);
     self->cut = cut_from(state, successor);
 
     /* A leader that is left over in a minority needs a successor from now on. */
@@ -279,13 +280,13 @@ void failovers_update(struct failovers *self, const struct state *state, int64_t
             self->cut_us[i] = t_us;
     }
 
-    if (is_struck(self, state))
-        strike(self, t_us);
+    if (leader_has_fault(self, state))
+        record_fault(self, t_us);
 }
 
 int64_t failovers_due_us(const struct failovers *self) {
-    if (self->struck_us != TIME_PAST && self->spared_us >= self->lost_us &&
-        (self->spared_us == TIME_NEVER || self->lost_us != TIME_PAST))
-        return self->struck_us;
+    if (self->fault_start_us != TIME_PAST && self->fault_end_us >= self->lost_us &&
+        (self->fault_end_us == TIME_NEVER || self->lost_us != TIME_PAST))
+        return self->fault_start_us;
     return self->lost_us;
 }

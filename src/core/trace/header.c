@@ -15,25 +15,25 @@ const char *engine_name(enum engine_kind kind) {
     return engine_names[kind];
 }
 
-struct short_text header_name(const struct trace_header *self, uint8_t node) {
+struct short_text header_node_name(const struct trace_header *self, uint8_t node) {
     return node_names_at(self->programs.names, node);
 }
 
-int64_t header_patience_us(const struct trace_header *self) {
-    if (self->programs.patience_us > 0)
-        return self->programs.patience_us;
-    return default_patience_us(self->subject, self->elect.timers.vote_timeout_us);
+int64_t header_wait_timeout_us(const struct trace_header *self) {
+    if (self->programs.wait_timeout_us > 0)
+        return self->programs.wait_timeout_us;
+    return default_wait_timeout_us(self->subject, self->elect.timers.vote_timeout_us);
 }
 
-int64_t default_patience_us(const struct subject *subject, int64_t failover_us) {
-    enum { FAILOVERS = 20, USUAL_MOST_S = 120 };
+int64_t default_wait_timeout_us(const struct subject *subject, int64_t failover_us) {
+    enum { FAILOVERS = 20, DEFAULT_MAX_S = 120 };
     if (!subject->runs_in_real_time)
         return FAILOVERS * failover_us;
 
-    const int64_t most_us = time_max(USUAL_MOST_S * US_PER_S, failover_us + failover_us / 2);
-    return time_min(FAILOVERS * failover_us, most_us);
+    const int64_t max_us = time_max(DEFAULT_MAX_S * US_PER_S, failover_us + failover_us / 2);
+    return time_min(FAILOVERS * failover_us, max_us);
 }
 
-int64_t header_start_us(const struct trace_header *self) {
-    return time_max(header_patience_us(self), 60 * US_PER_S);
+int64_t header_startup_timeout_us(const struct trace_header *self) {
+    return time_max(header_wait_timeout_us(self), 60 * US_PER_S);
 }

@@ -42,7 +42,7 @@ enum { SCHEMA = 2 };
 #define LEADER FIELD("leader", NODE, leader, ALWAYS)
 #define VOTE_UNTIL TIME("vote_until_us", vote_until_us, ALWAYS)
 #define VOTES FIELD("votes", SET, votes, ALWAYS)
-#define WHY(when) WORD("why", why, reason_table, .words, when)
+#define DECISION_REASON(when) WORD("why", reason, reason_table, .description, when)
 #define LINK                                                                                       \
     FIELD("node", NODE, node, SET), NUMBER("id", id, ALWAYS), FIELD("from", NODE, from, ALWAYS),   \
         FIELD("to", NODE, to, ALWAYS)
@@ -50,11 +50,11 @@ enum { SCHEMA = 2 };
     LINK, WORD("message", message, message_names, , ALWAYS), TERM,                                 \
         FIELD("origin", NODE, origin, ALWAYS), FIELD("direct", BOOL, direct, SET)
 #define COPY NUMBER("copy_of", copy_of, SET), FIELD("reordered", BOOL, reordered, SET)
-#define REASON WORD("reason", reason, drop_table, .name, ALWAYS)
+#define DROP_REASON WORD("reason", drop_reason, drop_table, .name, ALWAYS)
 #define SPAN TIME("from_us", span_from_us, SET), POSITIVE_TIME("until_us", span_until_us, SET)
 
 /* Each event begins with these, and with its name. */
-static const struct json_field stamp_fields[] = {
+static const struct json_field common_event_fields[] = {
     POSITIVE_TIME("t_us", t_us, ALWAYS),
     NUMBER("seq", seq, ALWAYS),
     { .name = NULL },
@@ -66,23 +66,25 @@ static const struct json_field *const events[EVENT_COUNT] = {
     [EVENT_STOP] = FIELDS(NODE),
     [EVENT_PAUSE] = FIELDS(NODE),
     [EVENT_RESUME] = FIELDS(NODE),
-    [EVENT_PRE_VOTE] = FIELDS(NODE, NUMBER("term", term, ALWAYS), WHY(SET)),
-    [EVENT_ROLE] = FIELDS(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
-                          NUMBER("membership_version", membership_version, ACTIVE), WHY(ALWAYS)),
-    [EVENT_VOTE] = FIELDS(NODE, TERM, LEADER, VOTE_UNTIL, WHY(SET)),
-    [EVENT_LEASE] = FIELDS(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), VOTES,
-                           NUMBER("membership_version", membership_version, ACTIVE), WHY(SET)),
-    [EVENT_FOLLOW] = FIELDS(NODE, TERM, LEADER, WHY(SET)),
-    [EVENT_RELEASE] = FIELDS(NODE, TERM, LEADER, WHY(SET)),
+    [EVENT_PRE_VOTE] = FIELDS(NODE, NUMBER("term", term, ALWAYS), DECISION_REASON(SET)),
+    [EVENT_ROLE] =
+        FIELDS(NODE, WORD("role", role, role_names, , ALWAYS), TERM,
+               NUMBER("membership_version", membership_version, ACTIVE), DECISION_REASON(ALWAYS)),
+    [EVENT_VOTE] = FIELDS(NODE, TERM, LEADER, VOTE_UNTIL, DECISION_REASON(SET)),
+    [EVENT_LEASE] =
+        FIELDS(NODE, TERM, TIME("until_us", lease_until_us, ALWAYS), VOTES,
+               NUMBER("membership_version", membership_version, ACTIVE), DECISION_REASON(SET)),
+    [EVENT_FOLLOW] = FIELDS(NODE, TERM, LEADER, DECISION_REASON(SET)),
+    [EVENT_RELEASE] = FIELDS(NODE, TERM, LEADER, DECISION_REASON(SET)),
     [EVENT_LEADER_WRITE] = FIELDS(NODE, TERM, NUMBER("count", write_number, ALWAYS)),
     [EVENT_WRITE] =
         FIELDS(NODE, TERM, NUMBER("count", write_number, ALWAYS),
                FIELD("accepted", BOOL, accepted, ALWAYS), NUMBER("highest", highest_token, ALWAYS)),
-    [EVENT_SEND] =
-        FIELDS(MESSAGE, VOTES, NUMBER("need", need, ALWAYS), TIME("sent_us", sent_us, ALWAYS),
-               NUMBER("hop", hop, ALWAYS), COPY, WHY(SET)),
+    [EVENT_SEND] = FIELDS(MESSAGE, VOTES, NUMBER("need", needed_term, ALWAYS),
+                          TIME("sent_us", sent_us, ALWAYS), NUMBER("hop", hop, ALWAYS), COPY,
+                          DECISION_REASON(SET)),
     [EVENT_DELIVER] = FIELDS(MESSAGE),
-    [EVENT_DROP] = FIELDS(MESSAGE, REASON),
+    [EVENT_DROP] = FIELDS(MESSAGE, DROP_REASON),
     [EVENT_SKIP] = FIELDS(NODE, FIELD("skipped", NODE, skipped, ALWAYS),
                           WORD("message", message, message_names, , ALWAYS),
                           FIELD("origin", NODE, origin, ALWAYS)),
@@ -93,44 +95,46 @@ static const struct json_field *const events[EVENT_COUNT] = {
                              WORD("note", command.note_kind, note_info, .name, SET)),
     [EVENT_EXPECT] = FIELDS(FIELD("text", TEXT, statement, ALWAYS),
                             NUMBER("line", scenario_line, ALWAYS), FIELD("met", BOOL, met, ALWAYS),
-                            SPAN, FIELD("lacks_leader", BOOL, lacks_leader, SET),
-                            FIELD("unplayed", BOOL, unplayed, SET)),
+                            SPAN, FIELD("lacks_leader", BOOL, is_leaderless, SET),
+                            FIELD("unplayed", BOOL, is_unexecuted, SET)),
     [EVENT_VIOLATION] =
         FIELDS(FIELD("property", PROPERTY, property, ALWAYS), FIELD("detail", TEXT, detail, ALWAYS),
                FIELD("expected", BOOL, expected, ALWAYS), NUMBER("cause_seq", cause_seq, ALWAYS),
                POSITIVE_TIME("began_us", began_us, SET)),
-    [EVENT_CLOCK] = FIELDS(POSITIVE_TIME("left_out_us", left_out_us, ALWAYS)),
+    [EVENT_CLOCK] = FIELDS(POSITIVE_TIME("left_out_us", skipped_us, ALWAYS)),
     [EVENT_ALARM] = FIELDS(NODE),
     [EVENT_HANG] = FIELDS(NODE),
     [EVENT_STORE] = FIELDS(NODE, FIELD("value", TEXT, stored_value, ALWAYS)),
     [EVENT_ERROR] =
         FIELDS(FIELD("node", NODE_OR_NULL, node, ALWAYS), FIELD("detail", TEXT, detail, ALWAYS),
-               FIELD("ended", BOOL, ended, SET), SPAN),
+               FIELD("ended", BOOL, has_exited, SET), SPAN),
     [EVENT_READY] = (const struct json_field[]){ { .name = NULL } },
     [EVENT_VOTERS] = FIELDS(NODE, FIELD("voters", SET, voters, ALWAYS),
                             FIELD("next_voters", SET, next_voters, SET)),
     [EVENT_BUSY] = FIELDS(POSITIVE_TIME("from_us", span_from_us, ALWAYS),
-                          POSITIVE_TIME("waited_us", core_wait_us, ALWAYS)),
+                          POSITIVE_TIME("waited_us", cpu_wait_us, ALWAYS)),
 };
 
 /* Where programs differ: their own words, and null for what they do not report. */
-#define OWN_TERM FIELD("term", TERM, term, ALWAYS)
-#define OWN_WHY FIELD("why", TEXT, explanation, SET)
-#define OWN_MESSAGE                                                                                \
-    LINK, FIELD("message", TEXT, message_type, ALWAYS), OWN_TERM,                                  \
+#define PROGRAM_TERM FIELD("term", TERM, term, ALWAYS)
+#define PROGRAM_REASON FIELD("why", TEXT, explanation, SET)
+#define PROGRAM_MESSAGE                                                                            \
+    LINK, FIELD("message", TEXT, message_type, ALWAYS), PROGRAM_TERM,                              \
         FIELD("routine", BOOL, routine, SET)
 
 static const struct json_field *const program_events[EVENT_COUNT] = {
-    [EVENT_START] = FIELDS(NODE, OWN_TERM, FIELD("revived", BOOL, revived, ALWAYS)),
-    [EVENT_ROLE] = FIELDS(NODE, FIELD("role", TEXT, role_name, ALWAYS), OWN_TERM,
-                          FIELD("names_no_leader", BOOL, silent, SET), OWN_WHY),
+    [EVENT_START] = FIELDS(NODE, PROGRAM_TERM, FIELD("revived", BOOL, revived, ALWAYS)),
+    [EVENT_ROLE] = FIELDS(NODE, FIELD("role", TEXT, role_name, ALWAYS), PROGRAM_TERM,
+                          FIELD("names_no_leader", BOOL, reports_no_leader, SET), PROGRAM_REASON),
     [EVENT_LEASE] =
-        FIELDS(NODE, OWN_TERM, FIELD("until_us", NUMBER_OR_NULL, lease_until_us, ALWAYS), OWN_WHY),
-    [EVENT_FOLLOW] = FIELDS(NODE, OWN_TERM, FIELD("leader", NODE_OR_NULL, leader, ALWAYS), OWN_WHY),
-    [EVENT_SEND] = FIELDS(OWN_MESSAGE, FIELD("body", TEXT, body, ALWAYS),
+        FIELDS(NODE, PROGRAM_TERM, FIELD("until_us", NUMBER_OR_NULL, lease_until_us, ALWAYS),
+               PROGRAM_REASON),
+    [EVENT_FOLLOW] =
+        FIELDS(NODE, PROGRAM_TERM, FIELD("leader", NODE_OR_NULL, leader, ALWAYS), PROGRAM_REASON),
+    [EVENT_SEND] = FIELDS(PROGRAM_MESSAGE, FIELD("body", TEXT, body, ALWAYS),
                           NUMBER("packets", packets, SET), NUMBER("bytes", bytes, SET), COPY),
-    [EVENT_DELIVER] = FIELDS(OWN_MESSAGE),
-    [EVENT_DROP] = FIELDS(OWN_MESSAGE, REASON),
+    [EVENT_DELIVER] = FIELDS(PROGRAM_MESSAGE),
+    [EVENT_DROP] = FIELDS(PROGRAM_MESSAGE, DROP_REASON),
 };
 #undef RECORD
 
@@ -159,7 +163,7 @@ static const struct json_field header_fields[] = {
     TIME("overlap_us", programs.overlap_us, SET),
     TIME("recover_us", programs.recover_us, SET),
     FIELD("recover_assumed", BOOL, programs.is_recover_assumed, SET),
-    FIELD("no_durable_terms", BOOL, programs.lacks_durable_terms, SET),
+    FIELD("no_durable_terms", BOOL, programs.has_volatile_terms, SET),
     FIELD("voters", SET, programs.voters, SET),
     FIELD("stable", BOOL, programs.stable, SET),
     TIME("max_downtime_us", max_downtime_us, SET),
@@ -179,7 +183,7 @@ static const struct json_field header_fields[] = {
                NUMBER("failed", expectations_failed, ALWAYS),                                      \
                NUMBER("not_reached", expectations_unreached, SET)),                                \
         NUMBER("elections", elections, ALWAYS), POSITIVE_TIME("end_us", end_us, SET),              \
-        FIELD("cut_short", BOOL, is_cut_short, SET)
+        FIELD("cut_short", BOOL, ended_early, SET)
 #define SENT(symbol, name) NUMBER(name, messages[MESSAGE_##symbol], ALWAYS),
 static const struct json_field sent_fields[] = { MESSAGE_KINDS(SENT){ .name = NULL } };
 
@@ -194,23 +198,23 @@ static const struct json_field *const verdict_fields[] = {
 static const struct json_field *event_fields(const struct event *event, bool programs) {
     const enum event_kind kind = event->kind;
     REQUIRE(kind < EVENT_COUNT);
-    if (kind == EVENT_OWN)
-        return event->own_info->fields;
+    if (kind == EVENT_CUSTOM)
+        return event->custom_info->fields;
     return programs && program_events[kind] != NULL ? program_events[kind] : events[kind];
 }
 
-static int64_t field_word_count(const struct json_field *field) {
+static int64_t field_enum_count(const struct json_field *field) {
     return field->type == FIELD_PROPERTY ? properties_in_use() : field->max;
 }
 
 /* Returns the name of an enum's value.  field->words points at the name in the first row of the
  * enum's table, and the rows are row_bytes apart. */
-static const char *field_word(const struct json_field *field, int64_t value) {
-    REQUIRE(value < field_word_count(field));
+static const char *field_enum_name(const struct json_field *field, int64_t value) {
+    REQUIRE(value < field_enum_count(field));
     if (field->type == FIELD_PROPERTY)
         return property_code((enum property)value);
 
-    return *(const char *const *)((const char *)field->words + (size_t)value * field->row_bytes);
+    return *(const char *const *)((const char *)field->names + (size_t)value * field->row_bytes);
 }
 
 const char *event_field_name(const struct event_info *kind, int i) {
@@ -240,7 +244,8 @@ static void write_string(struct text *out, const char *string) {
             text_add_char(out, '\\');
 
         if (*string != '\0')
-            string += text_add_visible(out, text_character(string, SIZE_MAX) > 0 ? string : "?");
+            string +=
+                text_add_escaped_char(out, text_char_length(string, SIZE_MAX) > 0 ? string : "?");
     }
 
     text_add_char(out, '"');
@@ -272,7 +277,7 @@ static void write_list(const struct json_field *field, const void *record,
     }
 
     for (enum rule rule = 0; field->type == FIELD_RULES && rule < RULE_COUNT; rule++) {
-        if (rule_broken(header->elect.broken, rule))
+        if (rule_is_broken(header->elect.broken, rule))
             write_string(out, rule_table[rule].name);
     }
 
@@ -336,7 +341,7 @@ static void write_value(const struct json_field *field, const void *record, int6
         break;
     case FIELD_PROPERTY:
     case FIELD_WORD:
-        write_string(out, field_word(field, number));
+        write_string(out, field_enum_name(field, number));
         break;
     case FIELD_TEXT:
         write_string(out, at);
@@ -346,9 +351,9 @@ static void write_value(const struct json_field *field, const void *record, int6
         text_addf(out, "\"%" PRIu64 "\"", (uint64_t)number);
         break;
     case FIELD_COMMAND: {
-        struct text words = text_local(256);
-        command_print(at, &words);
-        write_string(out, words.data);
+        struct text statement = text_local(256);
+        command_print(at, &statement);
+        write_string(out, statement.data);
         break;
     }
     case FIELD_OBJECT:
@@ -359,7 +364,7 @@ static void write_value(const struct json_field *field, const void *record, int6
     case FIELD_TYPES:
         text_add_char(out, '{');
         for (int i = 0; i < verdict->type_count; i++) {
-            write_string(out, verdict->type[i].word);
+            write_string(out, verdict->type[i].name);
             text_addf(out, ":%" PRIu64, verdict->type[i].count);
         }
         text_add_char(out, '}');
@@ -399,18 +404,18 @@ static void write_fields(const struct json_field *fields, const void *record,
 }
 
 void jsonl_write_header(const struct trace_header *header, struct text *out) {
-    const struct json_field *own_fields = subject_trace_of(header->subject)->header_fields;
+    const struct json_field *subject_fields = subject_trace_of(header->subject)->header_fields;
     text_add(out, "{\"type\":\"header\"");
     write_fields(header_fields, header, header, out);
-    if (own_fields != NULL)
-        write_fields(own_fields, header->programs.own, header, out);
+    if (subject_fields != NULL)
+        write_fields(subject_fields, header->programs.private_data, header, out);
     text_add_char(out, '}');
 }
 
 void jsonl_write_event(const struct event *event, const struct trace_header *header,
                        struct text *out) {
     text_add(out, "{\"type\":\"event\"");
-    write_fields(stamp_fields, event, header, out);
+    write_fields(common_event_fields, event, header, out);
     text_add(out, ",\"event\":");
     write_string(out, event_name(event));
     write_fields(event_fields(event, header->subject->reports_roles), event, header, out);
@@ -446,7 +451,7 @@ __attribute__((format(printf, 2, 3))) static void fail(struct json_parser *parse
         return;
 
     parser->failed = true;
-    struct text message = text_in(parser->info->text, sizeof parser->info->text);
+    struct text message = text_init(parser->info->text, sizeof parser->info->text);
     if (parser->event != NULL)
         text_addf(&message, "event `%s`: ", parser->event);
     else if (parser->record != NULL)
@@ -465,7 +470,7 @@ static void fail_value(struct json_parser *parser, const char *name, const char 
                        const char *expected) {
     struct text shown = text_local(80);
     if (value != NULL)
-        json_quote(value, &shown);
+        json_copy_raw(value, &shown);
     fail(parser, "field `%s` is %s; expected %s", name, value != NULL ? shown.data : "missing",
          expected);
 }
@@ -476,7 +481,7 @@ static bool check_type(struct json_parser *parser, const struct json_field *fiel
                        const char *value) {
     /* In that order come: integers, FIELD_BOOL, strings up to FIELD_SEED, objects, and lists
      * from FIELD_SET on.  Each test below overrides the one before. */
-    enum json_type type = field->type >= FIELD_SET ? JSON_LIST : JSON_OBJECT;
+    enum json_type type = field->type >= FIELD_SET ? JSON_ARRAY : JSON_OBJECT;
     if (field->type <= FIELD_SEED)
         type = JSON_STRING;
     if (field->type <= FIELD_BOOL)
@@ -485,14 +490,14 @@ static bool check_type(struct json_parser *parser, const struct json_field *fiel
         return true;
 
     const bool is_node = field->type == FIELD_NODE || field->type == FIELD_NODE_OR_NULL;
-    fail_value(parser, field->name, value, is_node ? "a node's name" : json_type_words[type]);
+    fail_value(parser, field->name, value, is_node ? "a node's name" : json_type_names[type]);
     return false;
 }
 
 /* Decodes a JSON string.  The result is valid until the next call. */
 static const char *read_string(struct json_parser *parser, const char *value) {
-    struct text text = text_in(parser->string, sizeof parser->string);
-    json_string(value, &text);
+    struct text text = text_init(parser->string, sizeof parser->string);
+    json_decode_string(value, &text);
     return parser->string;
 }
 
@@ -523,7 +528,7 @@ static uint32_t read_term(struct json_parser *parser, const char *value) {
     if (json_type_of(value) == JSON_NULL)
         return TERM_NONE;
     /* A plain number must stay below TERM_NAMED, from which on terms are packed with a name. */
-    if (json_type_of(value) != JSON_LIST)
+    if (json_type_of(value) != JSON_ARRAY)
         return (uint32_t)read_integer(parser, value, 0, TERM_NAMED - 1);
 
     if (!json_next(&value, &number) || !json_next(&value, &name)) {
@@ -614,7 +619,7 @@ static void read_types(struct json_parser *parser, const char *object, struct tr
         } else if (out->type_count == TYPES_MAX) {
             fail(parser, "`%s` names more than %d types", parser->field->name, (int)TYPES_MAX);
         } else {
-            text_copy(out->type[out->type_count].word, EVENT_WORD_BYTES,
+            text_copy(out->type[out->type_count].name, EVENT_WORD_BYTES,
                       read_string(parser, member.name));
             out->type[out->type_count++].count = (uint64_t)count;
         }
@@ -646,8 +651,8 @@ static int64_t read_number(struct json_parser *parser, const char *value) {
         return *value == 't';
     case FIELD_PROPERTY:
     case FIELD_WORD:
-        for (int64_t i = 0; i < field_word_count(field); i++) {
-            if (json_string_is(value, field_word(field, i)))
+        for (int64_t i = 0; i < field_enum_count(field); i++) {
+            if (json_string_equals(value, field_enum_name(field, i)))
                 return i;
         }
         if (field->when != WHEN_SET) /* an optional field may have a newer program's words */
@@ -688,9 +693,9 @@ static void read_value(struct json_parser *parser, const struct json_field *fiel
         return;
 
     if (field->type == FIELD_TEXT) {
-        struct text text = text_in(at, field->bytes);
-        json_string(value, &text);
-        if (text.cut)
+        struct text text = text_init(at, field->bytes);
+        json_decode_string(value, &text);
+        if (text.truncated)
             fail(parser, "field `%s` is longer than %zu bytes", field->name, field->bytes - 1);
     } else if (field->type == FIELD_COMMAND) {
         /* The kind of a note is a field of its own, which may have come first. */
@@ -726,9 +731,9 @@ static void read_object(struct json_parser *parser, const char *object,
 
     while (!parser->failed && json_next(&object, &member)) {
         const struct json_field *field = next; /* they usually come in the order of the table */
-        if (field->name == NULL || !json_string_is(member.name, field->name)) {
+        if (field->name == NULL || !json_string_equals(member.name, field->name)) {
             field = fields;
-            while (field->name != NULL && !json_string_is(member.name, field->name))
+            while (field->name != NULL && !json_string_equals(member.name, field->name))
                 field++;
             if (field->name == NULL)
                 continue;
@@ -762,7 +767,7 @@ static const char *read_tag(struct json_parser *parser, const char *object, cons
 
 static bool has_field(const struct json_field *fields, const struct json_member *member) {
     for (; fields != NULL && fields->name != NULL; fields++) {
-        if (json_string_is(member->name, fields->name))
+        if (json_string_equals(member->name, fields->name))
             return true;
     }
 
@@ -772,7 +777,8 @@ static bool has_field(const struct json_field *fields, const struct json_member 
 static bool header_has_unknown_fields(const char *object) {
     struct json_member member;
     while (json_next(&object, &member)) {
-        bool is_known = json_string_is(member.name, "type") || has_field(header_fields, &member);
+        bool is_known =
+            json_string_equals(member.name, "type") || has_field(header_fields, &member);
         for (const struct subject *const *each = subjects_all(); *each != NULL; each++)
             is_known |= has_field(subject_trace_of(*each)->header_fields, &member);
         if (!is_known)
@@ -782,10 +788,10 @@ static bool header_has_unknown_fields(const char *object) {
     return false;
 }
 
-static bool is_of_its_subject(const struct trace_header *header) {
+static bool header_matches_subject(const struct trace_header *header) {
     const struct subject_trace *trace = subject_trace_of(header->subject);
-    if (trace->wrote_header != NULL)
-        return trace->wrote_header(header);
+    if (trace->matches_header != NULL)
+        return trace->matches_header(header);
 
     return text_equal(header->programs.command, header->subject->name);
 }
@@ -802,10 +808,10 @@ static void read_subject(struct json_parser *parser, const char *object, struct 
     do {
         out->subject = subjects[--index];
         trace = subject_trace_of(out->subject);
-        memset(out->programs.own, 0, sizeof out->programs.own);
+        memset(out->programs.private_data, 0, sizeof out->programs.private_data);
         if (trace->header_fields != NULL)
-            read_object(parser, object, trace->header_fields, out->programs.own);
-    } while (index > 0 && !is_of_its_subject(out));
+            read_object(parser, object, trace->header_fields, out->programs.private_data);
+    } while (index > 0 && !header_matches_subject(out));
 
     const char *problem = trace->check_header != NULL ? trace->check_header(out) : NULL;
     if (problem != NULL)
@@ -831,25 +837,25 @@ static void read_header(struct json_parser *parser, const char *object, struct t
         return;
 
     /* timers_derive() keeps the given timers and computes the others.  The ranges in
-     * header_fields and the checks above meet what it and elect_ring() require. */
+     * header_fields and the checks above meet what it and elect_set_ring() require. */
     struct elect_config *elect = &out->elect;
-    const struct timers given = elect->timers;
-    elect_ring(elect, out->ring, elect->nodes);
-    elect->timers = timers_derive(elect->nodes, elect->policy, &given);
+    const struct timers specified = elect->timers;
+    elect_set_ring(elect, out->ring, elect->nodes);
+    elect->timers = timers_derive(elect->nodes, elect->policy, &specified);
     out->has_unknown_fields = header_has_unknown_fields(object);
     read_subject(parser, object, out);
 }
 
 /* Sets the kind of an event by its name.  Returns false if the subject has no such event. */
 static bool find_kind(const char *name, const struct subject *subject, struct event *out) {
-    for (out->kind = 0; out->kind < EVENT_OWN; out->kind++) {
+    for (out->kind = 0; out->kind < EVENT_CUSTOM; out->kind++) {
         if (text_equal(name, event_info[out->kind].name))
             return true;
     }
 
-    out->own_info = subject_trace_of(subject)->events;
-    for (; out->own_info != NULL && out->own_info->name != NULL; out->own_info++) {
-        if (text_equal(name, out->own_info->name))
+    out->custom_info = subject_trace_of(subject)->events;
+    for (; out->custom_info != NULL && out->custom_info->name != NULL; out->custom_info++) {
+        if (text_equal(name, out->custom_info->name))
             return true;
     }
 
@@ -871,7 +877,7 @@ static void read_event(struct json_parser *parser, const char *object,
     parser->event = event_name(out);
     /* An optional field that is missing keeps these values: 0, or NODE_NONE for the node. */
     out->node = NODE_NONE;
-    read_object(parser, object, stamp_fields, out);
+    read_object(parser, object, common_event_fields, out);
     read_object(parser, object, event_fields(out, subject->reports_roles), out);
     if (subject->reports_roles && out->kind == EVENT_ROLE)
         out->role = role_by_name(out->role_name);
@@ -881,13 +887,13 @@ enum err jsonl_read_line(const char *line, size_t length, const struct trace_hea
                          struct trace_line *out, int *column, struct err_info *info) {
     const struct subject *subject = header->subject != NULL ? header->subject : subjects_all()[0];
     struct json_parser parser = { .record = "line", .nodes = header->elect.nodes, .info = info };
-    size_t wrong;
+    size_t error_offset;
     *column = 1;
 
-    if (!json_check(line, length, &wrong)) {
-        *column = (int)wrong + 1;
+    if (!json_validate(line, length, &error_offset)) {
+        *column = (int)error_offset + 1;
         return err_describe(info, ERR_TRACE, "%sexpected one JSON object per line",
-                            wrong == length ? "the record ends in the middle; " : "");
+                            error_offset == length ? "the record ends in the middle; " : "");
     }
 
     const char *type = read_tag(&parser, line, "type");

@@ -6,12 +6,12 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 
-const char *const kind_words[KIND_COUNT] = { "member", "witness", "monitor", "arbiter", "proxy" };
+const char *const kind_names[KIND_COUNT] = { "member", "witness", "monitor", "arbiter", "proxy" };
 
-enum kind kind_by_word(const char *word, size_t length) {
+enum kind kind_by_name(const char *name, size_t length) {
     enum kind kind = KIND_MEMBER;
     while (kind < KIND_COUNT &&
-           (strlen(kind_words[kind]) != length || memcmp(kind_words[kind], word, length) != 0))
+           (strlen(kind_names[kind]) != length || memcmp(kind_names[kind], name, length) != 0))
         kind++;
     return kind;
 }
@@ -27,7 +27,7 @@ enum kind kinds_of_node(const struct kinds *self, uint8_t node) {
 struct node_set kinds_declared(const struct kinds *self) {
     struct node_set found = SET_EMPTY;
     for (enum kind kind = KIND_MEMBER; kind < KIND_COUNT; kind++)
-        found = set_or(found, self->declared[kind]);
+        found = set_union(found, self->declared[kind]);
     return found;
 }
 
@@ -53,28 +53,28 @@ bool kinds_are_valid(const struct kinds *self, uint8_t nodes) {
 void kinds_print(const struct kinds *self, struct text *out) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(kinds_declared(self), node))
-            text_addf(out, " %s=%s", node_name(node), kind_words[kinds_of_node(self, node)]);
+            text_addf(out, " %s=%s", node_name(node), kind_names[kinds_of_node(self, node)]);
     }
 }
 
 void kinds_describe(const struct kinds *self, struct text *out) {
     static const struct {
         const char *one, *several;
-    } words[KIND_COUNT] = {
+    } phrases[KIND_COUNT] = {
         [KIND_WITNESS] = { "is a witness", "are witnesses" },
         [KIND_MONITOR] = { "is a monitor", "are monitors" },
         [KIND_ARBITER] = { "is an arbiter", "are arbiters" },
         [KIND_PROXY] = { "is a proxy", "are proxies" },
     };
-    const char *before = "";
+    const char *separator = "";
 
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
         const struct node_set nodes = self->declared[kind];
         if (set_is_empty(nodes))
             continue;
 
-        text_addf(out, "%s%s %s", before, short_names(nodes).data,
-                  set_count(nodes) == 1 ? words[kind].one : words[kind].several);
-        before = ", ";
+        text_addf(out, "%s%s %s", separator, short_names(nodes).data,
+                  set_count(nodes) == 1 ? phrases[kind].one : phrases[kind].several);
+        separator = ", ";
     }
 }

@@ -6,15 +6,15 @@
 #include "core/trace/kinds.h"
 
 struct sides leaders_sides(const struct cuts *cuts, const struct kinds *kinds,
-                           struct node_set awake, struct node_set primaries) {
-    const struct node_set acting = set_and(primaries, awake);
+                           struct node_set running, struct node_set primaries) {
+    const struct node_set acting = set_intersect(primaries, running);
     const struct node_set relays =
-        set_minus(awake, set_or(kinds->declared[KIND_MONITOR], kinds->declared[KIND_PROXY]));
+        set_minus(running, set_union(kinds->declared[KIND_MONITOR], kinds->declared[KIND_PROXY]));
     struct sides sides;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         sides.first[node] = set_has(acting, node)
-                                ? set_first(set_and(acting, cuts_group(cuts, relays, node)))
+                                ? set_first(set_intersect(acting, cuts_group(cuts, relays, node)))
                                 : NODE_NONE;
     }
 

@@ -8,7 +8,7 @@
 #include "core/base/node.h"
 #include "core/base/text.h"
 
-int node_names_listed(const char *names) {
+int node_names_list_length(const char *names) {
     int commas = 0;
     for (const char *at = names; *at != '\0'; at++)
         commas += *at == ',';
@@ -16,7 +16,7 @@ int node_names_listed(const char *names) {
 }
 
 /* A leading zero is kept for the width: "db01" counts on to "db10". */
-static struct short_text counted_name(const char *first, uint8_t node) {
+static struct short_text numbered_name(const char *first, uint8_t node) {
     const int length = (int)strlen(first);
     const int number = node + (first[length - 1] == '1');
     const int width = length > 1 && first[length - 2] == '0' ? 2 : 1;
@@ -25,9 +25,9 @@ static struct short_text counted_name(const char *first, uint8_t node) {
 }
 
 struct short_text node_names_at(const char *names, uint8_t node) {
-    const int listed = node_names_listed(names);
+    const int listed = node_names_list_length(names);
     if (listed == 0 && names[0] != '\0')
-        return counted_name(names, node);
+        return numbered_name(names, node);
     if (node >= listed)
         return (struct short_text){ { node_letter(node) } };
 
@@ -46,10 +46,10 @@ void node_names_add(const char *names, struct node_set nodes, const char *separa
 }
 
 static bool is_host_name(const char *name) {
-    bool fits = isalpha((unsigned char)name[0]) && strlen(name) <= NODE_NAME_LENGTH_MAX;
+    bool is_valid = isalpha((unsigned char)name[0]) && strlen(name) <= NODE_NAME_LENGTH_MAX;
     for (const char *at = name; *at != '\0'; at++)
-        fits &= isalnum((unsigned char)*at) || strchr("-_.", *at) != NULL;
-    return fits;
+        is_valid &= isalnum((unsigned char)*at) || strchr("-_.", *at) != NULL;
+    return is_valid;
 }
 
 /* Is the number at its end 0 or 1? */
@@ -76,8 +76,8 @@ static bool is_repeated(const char *names, uint8_t node) {
     return false;
 }
 
-const char *node_names_problem(const char *names) {
-    const int listed = node_names_listed(names);
+const char *node_names_validate(const char *names) {
+    const int listed = node_names_list_length(names);
     if (listed == 0 && !can_count_up(names))
         return "expected the name of the first node, such as n0 or node1, or all names with commas";
     if (listed > NODES_MAX)
@@ -85,7 +85,7 @@ const char *node_names_problem(const char *names) {
 
     for (uint8_t i = 0; i == 0 || i < listed; i++) {
         if (!is_host_name(node_names_at(names, i).data))
-            return "a name begins with a letter, and has at most " TEXT_OF(
+            return "a name begins with a letter, and has at most " STRINGIFY(
                 NODE_NAME_LENGTH_MAX) " letters, digits, `-`, `_` and `.`";
         if (is_repeated(names, i))
             return "two nodes would have the same name";

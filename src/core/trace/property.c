@@ -6,7 +6,7 @@
 #include "core/election/quorum.h"
 #include "core/trace/subject.h"
 
-#define X(symbol, ...) { #symbol, __VA_ARGS__, NULL },
+#define X(symbol, ...) { __VA_ARGS__, NULL },
 static const struct property_info common[] = { PROPERTIES(X) };
 #undef X
 
@@ -14,14 +14,14 @@ static const struct property_info unused = { "", "", "", "", "", 0, NULL };
 
 /* Returns the row of a property that a subject brings, and sets *table to the one that has it.  A
  * table that neighbours share counts once. */
-static const struct property_info *find_own(enum property property,
-                                            const struct property_info **table) {
-    enum property number = PROPERTY_OWN;
+static const struct property_info *find_custom(enum property property,
+                                               const struct property_info **table) {
+    enum property number = PROPERTY_FIRST_CUSTOM;
     *table = NULL;
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         for (int i = 0; i < PROPERTY_TABLES; i++) {
-            const struct property_info *row = (*each)->own_properties[i];
+            const struct property_info *row = (*each)->custom_properties[i];
             if (row == NULL || row == *table)
                 continue;
 
@@ -37,11 +37,11 @@ static const struct property_info *find_own(enum property property,
 
 const struct property_info *property_info(enum property property) {
     const struct property_info *table;
-    return property < PROPERTY_OWN ? &common[property] : find_own(property, &table);
+    return property < PROPERTY_FIRST_CUSTOM ? &common[property] : find_custom(property, &table);
 }
 
 enum property properties_in_use(void) {
-    enum property end = PROPERTY_OWN;
+    enum property end = PROPERTY_FIRST_CUSTOM;
     while (property_info(end) != &unused)
         end++;
 
@@ -59,13 +59,13 @@ enum property property_by_name(const char *name) {
     return PROPERTY_COUNT;
 }
 
-bool property_is_brought_by(enum property property, const struct subject *subject) {
+bool property_is_defined_by(enum property property, const struct subject *subject) {
     const struct property_info *table;
-    if (find_own(property, &table) == &unused)
+    if (find_custom(property, &table) == &unused)
         return false;
 
     for (int i = 0; i < PROPERTY_TABLES; i++) {
-        if (table == subject->own_properties[i])
+        if (table == subject->custom_properties[i])
             return true;
     }
 
@@ -75,11 +75,11 @@ bool property_is_brought_by(enum property property, const struct subject *subjec
 bool property_applies(enum property property, const struct subject *subject,
                       enum quorum_policy policy) {
     const bool needs_quorum = (property_info(property)->traits & NEEDS_QUORUM) != 0;
-    const bool lacks_quorum = subject->has_known_quorum && policy == QUORUM_NONE;
-    if ((needs_quorum && lacks_quorum) || property_is_on_request(property))
+    const bool has_no_quorum = subject->has_known_quorum && policy == QUORUM_NONE;
+    if ((needs_quorum && has_no_quorum) || property_is_on_request(property))
         return false;
-    if (property < PROPERTY_OWN)
+    if (property < PROPERTY_FIRST_CUSTOM)
         return (subject->exempt_properties >> property & 1) == 0;
 
-    return property_is_brought_by(property, subject);
+    return property_is_defined_by(property, subject);
 }

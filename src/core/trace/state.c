@@ -24,18 +24,18 @@
 
 /* ---- messages in flight ---- */
 
-const struct state_flight *state_flight(const struct state *self, uint64_t id) {
-    for (int i = self->flight_count - 1; i >= 0; i--) { /* most are recent */
-        if (self->flight[i].id == id)
-            return &self->flight[i];
+const struct state_message *state_message(const struct state *self, uint64_t id) {
+    for (int i = self->in_flight_count - 1; i >= 0; i--) { /* most are recent */
+        if (self->in_flight[i].id == id)
+            return &self->in_flight[i];
     }
     return NULL;
 }
 
-struct state_flight state_flight_of(const struct event *event, uint64_t number) {
+struct state_message state_message_from_event(const struct event *event, uint64_t number) {
     /* The flight's sent_us is when the hop began; the event's sent_us is when a heartbeat left its
      * origin. */
-    struct state_flight flight = {
+    struct state_message flight = {
         .id = event->id,
         .number = number,
         .from = event->from,
@@ -46,28 +46,28 @@ struct state_flight state_flight_of(const struct event *event, uint64_t number) 
         .direct = event->direct,
         .votes = event->votes,
         .sent_us = event->t_us,
-        .left_us = event->sent_us,
+        .origin_sent_us = event->sent_us,
     };
-    memcpy(flight.word, event->message_type, sizeof flight.word);
+    memcpy(flight.type, event->message_type, sizeof flight.type);
     return flight;
 }
 
 /* ---- one node ---- */
 
-const char *status_word(enum node_status status) {
-    static const char *const words[STATUS_COUNT] = { "down",      "paused",   "leader",  "expired",
+const char *status_short_name(enum node_status status) {
+    static const char *const names[STATUS_COUNT] = { "down",      "paused",   "leader",  "expired",
                                                      "candidate", "pre-vote", "follower" };
-    return words[status];
+    return names[status];
 }
 
 const char *status_name(enum node_status status) {
-    return status == STATUS_PRE_CANDIDATE ? "pre-candidate" : status_word(status);
+    return status == STATUS_PRE_CANDIDATE ? "pre-candidate" : status_short_name(status);
 }
 
 bool state_lease_pending(const struct state *self, uint8_t node) {
-    /* on_role() sets the role, and only the EVENT_LEASE after it sets lease_us. */
+    /* on_role() sets the role, and only the EVENT_LEASE after it sets lease_until_us. */
     const struct state_node *n = &self->node[node];
-    return n->live && n->role == ROLE_LEADER && n->lease_us == TIME_PAST;
+    return n->live && n->role == ROLE_LEADER && n->lease_until_us == TIME_PAST;
 }
 
 /* Returns when the node's current pre-vote ends, or TIME_PAST if it has none.  It lasts for E,
@@ -76,8 +76,9 @@ bool state_lease_pending(const struct state *self, uint8_t node) {
 static int64_t pre_vote_end_us(const struct state *self, const struct state_node *n) {
     if (n->pre_vote_us == TIME_PAST)
         return TIME_PAST;
-    return time_plus(n->pre_vote_us,
-                     set_is_empty(n->asked) ? 1 : self->elect.timers.pre_vote_interval_us);
+    return time_plus(n->pre_vote_us, set_is_empty(n->awaited_replies)
+                                         ? 1
+                                         : self->elect.timers.pre_vote_interval_us);
 }
 
 enum node_status state_status(const struct state *self, uint8_t node, int64_t now_us) {
@@ -91,56 +92,57 @@ enum node_status state_status(const struct state *self, uint8_t node, int64_t no
     if (n->role == ROLE_CANDIDATE || state_lease_pending(self, node))
         return STATUS_CANDIDATE;
     if (n->role == ROLE_LEADER)
-        return now_us < n->lease_us ? STATUS_LEADER : STATUS_LAPSED;
+        return now_us < n->lease_until_us ? STATUS_LEADER : STATUS_LEASE_EXPIRED;
 
     return now_us < pre_vote_end_us(self, n) ? STATUS_PRE_CANDIDATE : STATUS_FOLLOWER;
 }
 
-uint8_t state_acknowledged(const struct state *self, uint8_t node, int64_t now_us) {
+uint8_t state_accepted_leader(const struct state *self, uint8_t node, int64_t now_us) {
     const struct state_node *n = &self->node[node];
     if (!n->live)
         return NODE_NONE;
-    if (state_leads(self, node, now_us))
+    if (state_is_leader(self, node, now_us))
         return node;
     if (!self->subject->has_vote_timeout)
         return n->follows;
 
-    return n->voted == n->follows && now_us < n->vote_until_us ? n->follows : NODE_NONE;
+    return n->voted_for == n->follows && now_us < n->vote_until_us ? n->follows : NODE_NONE;
 }
 
 uint8_t state_named_leader(const struct state *self, uint8_t node, int64_t now_us) {
     const struct state_node *n = &self->node[node];
     if (n->role != ROLE_FOLLOWER || !n->follows_winner)
         return NODE_NONE;
-    return state_acknowledged(self, node, now_us);
+    return state_accepted_leader(self, node, now_us);
 }
 
-struct node_set state_backers(const struct state *self, uint8_t leader) {
-    struct node_set backers = set_and(cuts_mutual(&self->cuts, leader), state_awake(self));
+struct node_set state_supporters(const struct state *self, uint8_t leader) {
+    struct node_set supporters =
+        set_intersect(cuts_mutual(&self->cuts, leader), state_running(self));
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         const uint32_t term = self->node[i].term;
         if (term != TERM_NONE && term > self->node[leader].term)
-            backers = set_without(backers, i);
+            supporters = set_without(supporters, i);
     }
 
-    return backers;
+    return supporters;
 }
 
 bool state_can_commit(const struct state *self, uint8_t leader) {
     const struct state_node *n = &self->node[leader];
     if (!self->subject->commits_by_majority)
         return true;
-    if (self->minority_elects || n->term == TERM_NONE || n->lease_us != TIME_NEVER)
+    if (self->minority_elects || n->term == TERM_NONE || n->lease_until_us != TIME_NEVER)
         return true;
 
     /* Has another node had a lease in this same term? */
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (i != leader && self->node[i].led && self->node[i].term == n->term)
+        if (i != leader && self->node[i].has_led && self->node[i].term == n->term)
             return true;
     }
 
     /* It goes by its own list of voters, be that right or wrong. */
-    return voters_satisfy(&self->voters, leader, state_backers(self, leader));
+    return voters_satisfy(&self->voters, leader, state_supporters(self, leader));
 }
 
 bool state_drift_is_allowed(const struct state *self, uint8_t node) {
@@ -149,8 +151,8 @@ bool state_drift_is_allowed(const struct state *self, uint8_t node) {
 
 bool state_pre_votes_directly(const struct state *self, uint8_t node) {
     return self->elect.policy != QUORUM_NONE &&
-           !rule_broken(self->elect.broken, RULE_DIRECT_MESSAGES) &&
-           self->node[node].tried_us != TIME_PAST;
+           !rule_is_broken(self->elect.broken, RULE_DIRECT_MESSAGES) &&
+           self->node[node].last_attempt_us != TIME_PAST;
 }
 
 int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
@@ -160,12 +162,12 @@ int64_t state_next_pre_vote_us(const struct state *self, uint8_t node) {
     const struct timers *timers = &self->elect.timers;
     const struct state_node *n = &self->node[node];
     /* A turn is the stagger between nodes, or a hop's timeout if it asks directly. */
-    const int64_t turn_us =
+    const int64_t slot_us =
         state_pre_votes_directly(self, node) ? timers->hop_timeout_us : timers->stagger_us;
     /* A node that has not voted is free from the start of the run. */
     const int64_t free_us = n->vote_until_us == TIME_PAST ? 0 : n->vote_until_us;
-    return time_plus(time_max(free_us, time_plus(n->tried_us, timers->pre_vote_interval_us)),
-                     node * turn_us);
+    return time_plus(time_max(free_us, time_plus(n->last_attempt_us, timers->pre_vote_interval_us)),
+                     node * slot_us);
 }
 
 struct node_set state_votes_for(const struct state *self, uint8_t node) {
@@ -176,14 +178,15 @@ struct node_set state_votes_for(const struct state *self, uint8_t node) {
 
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         const struct state_node *n = &self->node[i];
-        if (n->voted == node && n->term == self->node[node].term)
+        if (n->voted_for == node && n->term == self->node[node].term)
             voters = set_with(voters, i);
     }
 
     return voters;
 }
 
-struct node_set state_answers(const struct state *self, const struct state_flight *flight) {
+struct node_set state_collected_votes(const struct state *self,
+                                      const struct state_message *flight) {
     if (!flight->direct || flight->to != flight->origin ||
         flight->message == MESSAGE_ACKNOWLEDGEMENT)
         return SET_EMPTY;
@@ -191,10 +194,11 @@ struct node_set state_answers(const struct state *self, const struct state_fligh
     const struct state_node *origin = &self->node[flight->to];
     /* A pre-vote is over once its origin is no longer a follower.  A heartbeat is the latest if
      * it left when the origin's last one did. */
-    const bool current = flight->message == MESSAGE_PRE_VOTE
-                             ? origin->role == ROLE_FOLLOWER
-                             : origin->role != ROLE_FOLLOWER && flight->left_us == origin->left_us;
-    return current ? origin->answers : SET_EMPTY;
+    const bool current =
+        flight->message == MESSAGE_PRE_VOTE
+            ? origin->role == ROLE_FOLLOWER
+            : origin->role != ROLE_FOLLOWER && flight->origin_sent_us == origin->heartbeat_sent_us;
+    return current ? origin->collected_votes : SET_EMPTY;
 }
 
 /* ---- all nodes ---- */
@@ -212,7 +216,7 @@ struct node_set state_down(const struct state *self) {
     return set_minus(set_all(self->elect.nodes), state_live(self));
 }
 
-struct node_set state_awake(const struct state *self) {
+struct node_set state_running(const struct state *self) {
     struct node_set set = SET_EMPTY;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         if (self->node[i].live && !self->node[i].paused)
@@ -231,13 +235,13 @@ struct node_set state_wiped(const struct state *self) {
 }
 
 struct node_set state_revivable(const struct state *self) {
-    return set_or(state_down(self), self->partly_down);
+    return set_union(state_down(self), self->partly_down);
 }
 
 struct node_set state_resumable(const struct state *self) {
     struct node_set found = self->partly_paused;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (self->node[i].frozen)
+        if (self->node[i].paused_by_command)
             found = set_with(found, i);
     }
     return found;
@@ -255,28 +259,28 @@ struct node_set state_claimants(const struct state *self) {
 struct node_set state_leaders(const struct state *self, int64_t now_us) {
     struct node_set set = SET_EMPTY;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (state_leads(self, i, now_us))
+        if (state_is_leader(self, i, now_us))
             set = set_with(set, i);
     }
     return set;
 }
 
-struct node_set state_awake_leaders(const struct state *self, int64_t now_us) {
-    return set_and(state_leaders(self, now_us), state_awake(self));
+struct node_set state_running_leaders(const struct state *self, int64_t now_us) {
+    return set_intersect(state_leaders(self, now_us), state_running(self));
 }
 
-struct node_set state_lapsed(const struct state *self, int64_t now_us) {
+struct node_set state_expired_leaders(const struct state *self, int64_t now_us) {
     /* At the beginning of time every lease runs, except those that are still pending. */
     return set_minus(state_leaders(self, TIME_PAST), state_leaders(self, now_us));
 }
 
-struct node_set state_silent(const struct state *self, int64_t now_us) {
+struct node_set state_non_reporting(const struct state *self, int64_t now_us) {
     struct node_set set = SET_EMPTY;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         const struct state_node *n = &self->node[i];
-        if (!n->silent || !n->live || n->paused)
+        if (!n->reports_no_leader || !n->live || n->paused)
             continue;
-        if (n->role != ROLE_CANDIDATE && !state_leads(self, i, now_us))
+        if (n->role != ROLE_CANDIDATE && !state_is_leader(self, i, now_us))
             set = set_with(set, i);
     }
 
@@ -285,7 +289,7 @@ struct node_set state_silent(const struct state *self, int64_t now_us) {
 
 /* Divides the awake primaries into the sides that have no path between them. */
 static struct sides sides_of(const struct state *self, struct node_set primaries) {
-    return leaders_sides(&self->cuts, &self->voters.kinds, state_awake(self), primaries);
+    return leaders_sides(&self->cuts, &self->voters.kinds, state_running(self), primaries);
 }
 
 bool state_leaders_conflict(const struct state *self, struct node_set leaders) {
@@ -306,11 +310,11 @@ bool state_leads_with(const struct state *self, uint8_t one, uint8_t leader) {
 
 /* Returns the primary that stands for all of them, or NODE_NONE. */
 static uint8_t first_primary(const struct state *self, int64_t now_us) {
-    const struct node_set awake = state_awake_leaders(self, now_us);
-    const struct node_set connected = set_and(awake, state_connected(self));
+    const struct node_set running = state_running_leaders(self, now_us);
+    const struct node_set connected = set_intersect(running, state_connected(self));
     if (!set_is_empty(connected))
         return set_first(connected);
-    return set_first(set_is_empty(awake) ? state_leaders(self, now_us) : awake);
+    return set_first(set_is_empty(running) ? state_leaders(self, now_us) : running);
 }
 
 uint8_t state_leader(const struct state *self, int64_t now_us) {
@@ -319,7 +323,7 @@ uint8_t state_leader(const struct state *self, int64_t now_us) {
 
     uint8_t best = NODE_NONE;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (!state_leads(self, i, now_us))
+        if (!state_is_leader(self, i, now_us))
             continue;
         if (best == NODE_NONE || self->node[i].lease_term > self->node[best].lease_term)
             best = i;
@@ -328,58 +332,61 @@ uint8_t state_leader(const struct state *self, int64_t now_us) {
     return best;
 }
 
-struct node_set state_concerned(const struct state *self, struct node_set among) {
-    if (!voters_are_told(&self->voters))
+struct node_set state_must_know_leader(const struct state *self, struct node_set among) {
+    if (!voters_are_specified(&self->voters))
         return among;
 
-    const struct node_set voters = voters_now(&self->voters);
-    struct node_set concerned = set_or(state_electable(self), state_claimants(self));
+    const struct node_set voters = voters_current(&self->voters);
+    struct node_set concerned = set_union(state_electable(self), state_claimants(self));
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         if (set_has(voters, i) && self->node[i].follows != NODE_NONE)
             concerned = set_with(concerned, i);
     }
 
-    concerned = set_and(concerned, among);
+    concerned = set_intersect(concerned, among);
     return set_is_empty(concerned) ? among : concerned;
 }
 
-uint8_t state_agreed(const struct state *self, struct node_set among, int64_t now_us) {
-    const struct node_set awake = set_and(state_concerned(self, among), state_awake(self));
-    const struct node_set asked = set_minus(awake, state_silent(self, now_us));
-    if (set_is_empty(awake))
+uint8_t state_agreed_leader(const struct state *self, struct node_set among, int64_t now_us) {
+    const struct node_set running =
+        set_intersect(state_must_know_leader(self, among), state_running(self));
+    const struct node_set reporting = set_minus(running, state_non_reporting(self, now_us));
+    if (set_is_empty(running))
         return NODE_NONE;
 
     /* Take the leader of the first node that can be asked; all others must name the same. */
-    const uint8_t leader = set_is_empty(asked) ? state_leader(self, now_us)
-                                               : state_acknowledged(self, set_first(asked), now_us);
-    if (leader == NODE_NONE || !state_leads(self, leader, now_us))
+    const uint8_t leader = set_is_empty(reporting)
+                               ? state_leader(self, now_us)
+                               : state_accepted_leader(self, set_first(reporting), now_us);
+    if (leader == NODE_NONE || !state_is_leader(self, leader, now_us))
         return NODE_NONE;
 
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (set_has(asked, i) &&
-            !state_leads_with(self, state_acknowledged(self, i, now_us), leader))
+        if (set_has(reporting, i) &&
+            !state_leads_with(self, state_accepted_leader(self, i, now_us), leader))
             return NODE_NONE;
     }
 
-    /* If `asked` is less than `awake`, some nodes are silent, and need time to hear of it. */
-    return set_equal(asked, awake) || now_us >= state_announced_us(self, leader) ? leader
-                                                                                 : NODE_NONE;
+    /* If `asked` is less than `running`, some nodes are silent, and need time to hear of it. */
+    return set_equal(reporting, running) || now_us >= state_announced_us(self, leader) ? leader
+                                                                                       : NODE_NONE;
 }
 
-int64_t state_news_us(const struct state *self) {
+int64_t state_propagation_us(const struct state *self) {
     /* That is 20 hops, which is twice round the largest ring. */
     enum { HOPS = 20 };
     return HOPS * self->elect.timers.hop_us;
 }
 
 int64_t state_announced_us(const struct state *self, uint8_t leader) {
-    return self->node[leader].changed_us + state_news_us(self);
+    return self->node[leader].changed_us + state_propagation_us(self);
 }
 
 int64_t state_next_change(const struct state *self, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (const struct state_node *n = self->node; n < self->node + self->elect.nodes; n++) {
-        const int64_t times_us[] = { n->lease_us, n->vote_until_us, pre_vote_end_us(self, n) };
+        const int64_t times_us[] = { n->lease_until_us, n->vote_until_us,
+                                     pre_vote_end_us(self, n) };
         for (size_t i = 0; i < COUNT_OF(times_us); i++) {
             if (times_us[i] > now_us)
                 next_us = time_min(next_us, times_us[i]);
@@ -392,7 +399,7 @@ int64_t state_next_change(const struct state *self, int64_t now_us) {
 /* ---- quorums and links ---- */
 
 struct node_set state_voters(const struct state *self) {
-    return self->elect.policy == QUORUM_ACTIVE ? self->members : voters_now(&self->voters);
+    return self->elect.policy == QUORUM_ACTIVE ? self->members : voters_current(&self->voters);
 }
 
 struct node_set state_electable(const struct state *self) {
@@ -400,15 +407,15 @@ struct node_set state_electable(const struct state *self) {
 }
 
 struct node_set state_participants(const struct state *self) {
-    return set_or(voters_now(&self->voters), state_electable(self));
+    return set_union(voters_current(&self->voters), state_electable(self));
 }
 
 bool state_can_elect(const struct state *self) {
-    return voters_can_elect(&self->voters, state_awake(self), self->cuts.blocked);
+    return voters_can_elect(&self->voters, state_running(self), self->cuts.blocked);
 }
 
 uint8_t state_votes(const struct state *self, struct node_set votes) {
-    return set_count(set_and(votes, state_voters(self)));
+    return set_count(set_intersect(votes, state_voters(self)));
 }
 
 bool state_is_majority(const struct state *self, struct node_set nodes) {
@@ -420,18 +427,18 @@ uint8_t state_quorum_size(const struct state *self) {
 }
 
 bool state_is_quorum(const struct state *self, struct node_set votes) {
-    return quorum_holds(self->elect.policy, self->elect.nodes, self->members, votes);
+    return quorum_reached(self->elect.policy, self->elect.nodes, self->members, votes);
 }
 
 struct node_set state_component(const struct state *self, uint8_t node) {
     /* A message moves on only if its acknowledgement comes back, so each link must work both
      * ways. */
-    return cuts_group(&self->cuts, state_awake(self), node);
+    return cuts_group(&self->cuts, state_running(self), node);
 }
 
 struct node_set state_connected(const struct state *self) {
     /* A node that is still joining has no vote, so it only decides between groups with as many. */
-    struct node_set best = SET_EMPTY, left = state_awake(self);
+    struct node_set best = SET_EMPTY, left = state_running(self);
     while (!set_is_empty(left)) {
         const struct node_set group = state_component(self, set_first(left));
         const int more_votes = state_votes(self, group) - state_votes(self, best);
@@ -443,21 +450,23 @@ struct node_set state_connected(const struct state *self) {
     return best;
 }
 
-bool state_are_apart(const struct state *self, struct node_set nodes, struct node_set relays) {
+bool state_are_partitioned(const struct state *self, struct node_set nodes,
+                           struct node_set relays) {
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
-        if (set_has(nodes, i) && set_count(set_and(cuts_group(&self->cuts, relays, i), nodes)) > 1)
+        if (set_has(nodes, i) &&
+            set_count(set_intersect(cuts_group(&self->cuts, relays, i), nodes)) > 1)
             return false;
     }
     return true;
 }
 
-bool state_quorum_is_coming(const struct state *self) {
+bool state_quorum_is_pending(const struct state *self) {
     if (self->elect.policy != QUORUM_ACTIVE || state_is_quorum(self, state_connected(self)))
         return false;
 
     /* In the end, the members will be the live nodes. */
     for (uint8_t node = 0; node < self->elect.nodes; node++) {
-        if (set_has(state_awake(self), node) &&
+        if (set_has(state_running(self), node) &&
             2 * set_count(state_component(self, node)) > set_count(state_live(self)))
             return true;
     }
@@ -465,9 +474,10 @@ bool state_quorum_is_coming(const struct state *self) {
     return false;
 }
 
-bool state_is_led(const struct state *self, uint8_t node, int64_t now_us) {
+bool state_reaches_leader(const struct state *self, uint8_t node, int64_t now_us) {
     const struct node_set leaders = state_leaders(self, now_us);
-    return !set_is_empty(leaders) && !set_is_empty(set_and(leaders, state_component(self, node)));
+    return !set_is_empty(leaders) &&
+           !set_is_empty(set_intersect(leaders, state_component(self, node)));
 }
 
 bool state_reaches_quorum(const struct state *self, uint8_t node) {
@@ -475,7 +485,7 @@ bool state_reaches_quorum(const struct state *self, uint8_t node) {
 }
 
 bool state_has_connected_quorum(const struct state *self) {
-    return timers_outlast_a_loss(&self->elect.timers) &&
+    return timers_tolerate_lost_heartbeat(&self->elect.timers) &&
            quorum_is_connected(self->elect.policy, self->elect.nodes, self->members,
-                               state_awake(self), self->cuts.blocked);
+                               state_running(self), self->cuts.blocked);
 }

@@ -9,7 +9,7 @@
 
 /* Does this command set an amount for links, like `delay` or `loss`?  Cuts are not such faults. */
 static bool is_link_fault(enum command_kind kind) {
-    if (kind == COMMAND_OWN)
+    if (kind == COMMAND_CUSTOM)
         return false;
     return command_info[kind].shape == SHAPE_DURATION || command_info[kind].shape == SHAPE_PERCENT;
 }
@@ -39,20 +39,20 @@ bool state_is_reliable(const struct state *self, uint8_t from, uint8_t to) {
 bool state_reflects(const struct state *self, const struct command *command) {
     /* Try the command on a copy: a cut or heal is in place if it changes nothing. */
     struct cuts cuts = self->cuts;
-    if (cuts_command(&cuts, command))
+    if (cuts_apply(&cuts, command))
         return cuts_equal(&cuts, &self->cuts) &&
                (!command_heals_all(command) || set_is_empty(self->obstructed));
 
-    const struct subject_trace *own = subject_trace_of(self->subject);
-    if (command->kind == COMMAND_OWN)
-        return own->reflects != NULL && own->reflects(self, command);
+    const struct subject_trace *hooks = subject_trace_of(self->subject);
+    if (command->kind == COMMAND_CUSTOM)
+        return hooks->reflects != NULL && hooks->reflects(self, command);
 
     /* `index` is used only for link faults. */
     const int index = fault_index(command->kind);
     bool all = true;
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         const struct state_node *n = &self->node[i];
-        const bool named = set_has(command->who, i);
+        const bool named = set_has(command->nodes, i);
 
         switch (command->kind) {
         case COMMAND_SHUTDOWN:
@@ -67,7 +67,7 @@ bool state_reflects(const struct state *self, const struct command *command) {
             all &= !named || !set_has(state_revivable(self), i);
             break;
         case COMMAND_PAUSE:
-            all &= !command->before_write && (!named || n->frozen);
+            all &= !command->before_write && (!named || n->paused_by_command);
             break;
         case COMMAND_RESUME:
             all &= !named || !set_has(state_resumable(self), i);
@@ -77,7 +77,7 @@ bool state_reflects(const struct state *self, const struct command *command) {
                    (!named || set_has(command->hangs ? self->hung_disks : self->full_disks, i));
             break;
         case COMMAND_RESIGN:
-            all &= !named || !state_leads(self, i, self->now_us);
+            all &= !named || !state_is_leader(self, i, self->now_us);
             break;
         case COMMAND_DRIFT:
             all &= !named || self->drift_ppm[i] == command->drift_ppm;
@@ -100,10 +100,10 @@ bool state_reflects(const struct state *self, const struct command *command) {
 
 /* Notes why the running nodes that a command names are about to stop.  `revive` kills a node that
  * is still shutting down. */
-static void note_stop_cause(struct state *self, const struct command *command) {
+static void record_stop_cause(struct state *self, const struct command *command) {
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         struct state_node *node = &self->node[i];
-        if (!set_has(command->who, i) || !node->live)
+        if (!set_has(command->nodes, i) || !node->live)
             continue;
 
         if (command->kind == COMMAND_SHUTDOWN)
@@ -116,33 +116,33 @@ static void note_stop_cause(struct state *self, const struct command *command) {
     }
 }
 
-void state_take_command(struct state *self, const struct command *command) {
+void state_apply_command(struct state *self, const struct command *command) {
     if (command_disturbs(command))
         self->disturbed_us = self->now_us;
-    cuts_command(&self->cuts, command);
-    note_stop_cause(self, command);
+    cuts_apply(&self->cuts, command);
+    record_stop_cause(self, command);
     if (command_is_note(command, NOTE_SEPARATED))
         self->separated_us = self->now_us;
     if (command->kind == COMMAND_DISK) {
-        self->hung_disks = command->hangs ? set_or(self->hung_disks, command->who)
-                                          : set_minus(self->hung_disks, command->who);
-        self->full_disks = command->is_full ? set_or(self->full_disks, command->who)
-                                            : set_minus(self->full_disks, command->who);
+        self->hung_disks = command->hangs ? set_union(self->hung_disks, command->nodes)
+                                          : set_minus(self->hung_disks, command->nodes);
+        self->full_disks = command->is_full ? set_union(self->full_disks, command->nodes)
+                                            : set_minus(self->full_disks, command->nodes);
     }
 
     for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_WIPE; i++)
-        self->node[i].is_wiped |= set_has(command->who, i) && self->subject->runs_command;
+        self->node[i].is_wiped |= set_has(command->nodes, i) && self->subject->runs_command;
 
     /* drifted_us lets on_vote() recognise a vote that is only restated at the new rate. */
     for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_DRIFT; i++) {
-        if (!set_has(command->who, i))
+        if (!set_has(command->nodes, i))
             continue;
         self->node[i].drifted_us = self->now_us;
         self->drift_ppm[i] = command->drift_ppm;
     }
 
     for (uint8_t i = 0; i < self->elect.nodes && command->kind == COMMAND_CLOCK; i++) {
-        if (set_has(command->who, i))
+        if (set_has(command->nodes, i))
             self->clock_offset_us[i] = command_clock_offset_us(command, self->clock_offset_us[i]);
     }
 

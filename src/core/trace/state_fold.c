@@ -27,17 +27,17 @@
 #include "core/trace/voters.h"
 
 static const struct state_node new_node = {
-    .voted = NODE_NONE,
+    .voted_for = NODE_NONE,
     .follows = NODE_NONE,
-    .heard = NODE_NONE,
+    .last_sender = NODE_NONE,
     .vote_until_us = TIME_PAST,
     .released_us = TIME_PAST,
     .heartbeat_us = TIME_PAST,
-    .lease_us = TIME_PAST,
-    .leased_us = TIME_PAST,
+    .lease_until_us = TIME_PAST,
+    .lease_granted_us = TIME_PAST,
     .pre_vote_us = TIME_PAST,
-    .tried_us = TIME_PAST,
-    .left_us = TIME_PAST,
+    .last_attempt_us = TIME_PAST,
+    .heartbeat_sent_us = TIME_PAST,
     .drifted_us = TIME_PAST,
     .revived_us = TIME_PAST,
 };
@@ -49,11 +49,11 @@ void state_init(struct state *self, const struct trace_header *header) {
     REQUIRE(elect->nodes >= 1 && elect->nodes <= NODES_MAX);
 
     /* `flight` is the last member. */
-    memset(self, 0, offsetof(struct state, flight));
+    memset(self, 0, offsetof(struct state, in_flight));
     self->subject = header->subject;
-    self->has_many_leaders = subject->has_start_up && programs_have_many_leaders(&header->programs);
-    self->answers_at_once = header->engine != ENGINE_THREADS;
-    self->hears_of_resign = subject->speaks_node_protocol && !program_is_for_maelstrom(header);
+    self->has_many_leaders = subject->has_startup && programs_have_many_leaders(&header->programs);
+    self->responds_synchronously = header->engine != ENGINE_THREADS;
+    self->forwards_resign = subject->speaks_node_protocol && !program_is_for_maelstrom(header);
     self->elect = *elect;
 
     for (uint8_t i = 0; i < elect->nodes; i++) {
@@ -62,18 +62,18 @@ void state_init(struct state *self, const struct trace_header *header) {
             self->node[i].term = TERM_NONE;
     }
 
-    self->patience_us = header_patience_us(header);
+    self->wait_timeout_us = header_wait_timeout_us(header);
     cuts_init(&self->cuts, elect->nodes);
     self->members = set_all(elect->nodes);
     voters_init(&self->voters, elect->nodes,
                 subject->reports_roles ? header->programs.voters : SET_EMPTY);
-    if (subject->has_start_up)
-        voters_take_kinds(&self->voters, &header->programs.kinds);
+    if (subject->has_startup)
+        voters_set_kinds(&self->voters, &header->programs.kinds);
     /* The membership's versions count from 1. */
     self->version = 1;
     self->availability.until_us = TIME_NEVER;
     failovers_init(&self->availability.failovers, self->has_many_leaders);
-    self->ready_us = subject->has_start_up ? TIME_NEVER : 0;
+    self->ready_us = subject->has_startup ? TIME_NEVER : 0;
     self->separated_us = TIME_NEVER;
 
     if (subject_trace_of(subject)->begin != NULL)
@@ -82,38 +82,38 @@ void state_init(struct state *self, const struct trace_header *header) {
 
 /* Records that the node has no lease, so that its next one counts as an election. */
 static void lose_lease(struct state_node *node) {
-    node->lease_us = TIME_PAST;
+    node->lease_until_us = TIME_PAST;
     node->lease_term = 0;
-    node->led = false;
+    node->has_led = false;
 }
 
 /* Resets a node that starts or is revived.  It keeps its count of refused writes, and gets the term
  * and the vote that the event tells.  A program keeps the term that it last reported, unless its
  * disk was wiped. */
 static void on_start(struct state *self, struct state_node *node, const struct event *event) {
-    const struct state_node was = *node;
+    const struct state_node previous = *node;
     *node = new_node;
     node->live = true;
     node->started = true;
-    node->silent = was.silent;
+    node->reports_no_leader = previous.reports_no_leader;
     /* Only a node that is polled can stop without a command or an error. */
     node->stop_cause = self->subject->is_polled ? STOP_EXIT : STOP_KILL;
-    node->refused = was.refused;
-    node->term = self->subject->reports_roles ? was.term : event->term;
-    node->began_empty = was.is_wiped;
-    if (node->began_empty) {
+    node->rejected_writes = previous.rejected_writes;
+    node->term = self->subject->reports_roles ? previous.term : event->term;
+    node->started_empty = previous.is_wiped;
+    if (node->started_empty) {
         node->term = TERM_NONE;
-        failovers_wiped(&self->availability.failovers, self, event->node, event->t_us);
+        failovers_on_wipe(&self->availability.failovers, self, event->node, event->t_us);
     }
 
     if (self->subject->has_vote_timeout && event->voted_for < self->elect.nodes)
-        node->voted = event->voted_for;
+        node->voted_for = event->voted_for;
 
-    if (was.started)
+    if (previous.started)
         node->revived_us = event->t_us;
     /* A node that is polled is not taken for a follower before it has said so. */
     if (self->subject->is_polled) {
-        node->silent = false;
+        node->reports_no_leader = false;
         text_copy(node->role_name, sizeof node->role_name, ROLE_NAME_STARTING);
     }
 
@@ -126,13 +126,13 @@ static void on_start(struct state *self, struct state_node *node, const struct e
  * Among them are those that have stopped or paused since: a fault that waits for a message or a
  * write strikes without a command, and may come right after the vote. */
 static struct node_set possible_voters(const struct state *self, uint8_t candidate) {
-    struct node_set were_awake = state_awake(self);
+    struct node_set were_running = state_running(self);
     for (uint8_t i = 0; i < self->elect.nodes; i++) {
         if (self->node[i].changed_us >= self->node[candidate].changed_us)
-            were_awake = set_with(were_awake, i);
+            were_running = set_with(were_running, i);
     }
 
-    return cuts_group(&self->cuts, were_awake, candidate);
+    return cuts_group(&self->cuts, were_running, candidate);
 }
 
 /* Applies a change of role or term.  A node that no longer leads loses its lease.  In the
@@ -144,39 +144,40 @@ static void on_role(struct state *self, struct state_node *node, const struct ev
         !voters_satisfy(&self->voters, event->node, possible_voters(self, event->node)))
         self->minority_elects = true;
     if (self->subject->reports_roles)
-        voters_take_role(&self->voters, event->node, event->role_name);
+        voters_set_role(&self->voters, event->node, event->role_name);
 
     if (node->role != event->role)
         node->changed_us = event->t_us;
     node->role = event->role;
     memcpy(node->role_name, event->role_name, sizeof node->role_name);
     node->term = event->term;
-    node->silent = event->silent;
-    node->gave_up = false;
+    node->reports_no_leader = event->reports_no_leader;
+    node->stepped_down = false;
     if (!self->subject->reports_roles)
         state_end_pre_vote(node);
     if (event->role == ROLE_LEADER)
         return;
     /* A node that had a lease steps down: that is the loss of a leader. */
-    if (node->led)
+    if (node->has_led)
         self->disturbed_us = event->t_us;
 
     lose_lease(node);
     if (event->role != ROLE_FOLLOWER || !self->subject->has_known_rules)
         return;
 
-    node->answers = SET_EMPTY;
-    node->resigned =
-        event->why == WHY_RESIGNED && !rule_broken(self->elect.broken, RULE_RESIGNED_GOES_LAST);
+    node->collected_votes = SET_EMPTY;
+    node->resigned = event->reason == REASON_RESIGNED &&
+                     !rule_is_broken(self->elect.broken, RULE_RESIGNED_GOES_LAST);
     /* It gives up if its lease ended, it never got one, or it resigned.  Only then is it
      * released. */
-    if (!reason_gives_up(event->why) || rule_broken(self->elect.broken, RULE_RELEASE))
+    if (!reason_is_step_down(event->reason) || rule_is_broken(self->elect.broken, RULE_RELEASE))
         return;
 
     /* By rules 6 (stepping down) and 9 (resigning) it may vote for others at once, but starts a
-     * pre-vote no sooner than before.  So tried_us is set to E before the end of the vote. */
-    node->gave_up = true;
-    node->tried_us =
+     * pre-vote no sooner than before.  So last_attempt_us is set to E before the end of the vote.
+     */
+    node->stepped_down = true;
+    node->last_attempt_us =
         time_max(node->vote_until_us, event->t_us) - self->elect.timers.pre_vote_interval_us;
     node->vote_until_us = event->t_us;
 }
@@ -187,29 +188,29 @@ static void on_vote(struct state_node *node, const struct event *event, uint8_t 
     /* Unless the vote only renews one that is still valid, an EVENT_FOLLOW comes next. */
     node->follows_winner &= event->term == node->follows_term && event->t_us <= node->vote_until_us;
     node->term = event->term;
-    node->voted = leader;
+    node->voted_for = leader;
     node->vote_until_us = event->vote_until_us;
     node->released_us = TIME_PAST;
     if (node->drifted_us == event->t_us)
         return; /* a new clock rate only restates the vote */
     node->heartbeat_us = event->t_us;
-    node->gave_up = false;
+    node->stepped_down = false;
     /* Its own new heartbeat begins with its own vote. */
-    node->answers = leader == event->node ? set_of(leader) : SET_EMPTY;
+    node->collected_votes = leader == event->node ? set_of(leader) : SET_EMPTY;
     if (leader == event->node)
         return;
 
-    node->tried_us = TIME_PAST;
+    node->last_attempt_us = TIME_PAST;
     node->resigned = false;
     state_end_pre_vote(node);
 }
 
 /* Takes in whom a node counts as voters. */
 static void on_voters(struct state *self, const struct event *event) {
-    const bool forms = self->elections == 0 || !state_is_ready(self);
+    const bool is_forming = self->elections == 0 || !state_is_ready(self);
     if (self->subject->reports_roles)
-        voters_take_view(&self->voters, event->node,
-                         (struct voter_view){ event->voters, event->next_voters }, forms);
+        voters_set_view(&self->voters, event->node,
+                        (struct voter_view){ event->voters, event->next_voters }, is_forming);
 }
 
 /* Lets a node's list of voters count from now on, if enough nodes have come to share it. */
@@ -219,18 +220,18 @@ static void settle_voters(struct state *self) {
         if (!set_has(proposers, i))
             continue;
 
-        const bool acts = state_leads(self, i, self->now_us) && !self->node[i].paused;
-        voters_settle(&self->voters, i, acts ? state_backers(self, i) : SET_EMPTY);
+        const bool acts = state_is_leader(self, i, self->now_us) && !self->node[i].paused;
+        voters_try_adopt(&self->voters, i, acts ? state_supporters(self, i) : SET_EMPTY);
     }
 }
 
 /* Has the node that this one follows won?  A vote counts only for the term in which it is given. */
-static bool has_chosen_winner(const struct state *self, const struct state_node *follower) {
+static bool follows_elected_leader(const struct state *self, const struct state_node *follower) {
     if (follower->follows == NODE_NONE)
         return false;
 
     const struct state_node *chosen = &self->node[follower->follows];
-    return chosen->led &&
+    return chosen->has_led &&
            (!self->subject->has_vote_timeout || chosen->lease_term == follower->follows_term);
 }
 
@@ -254,22 +255,22 @@ static void on_node(struct state *self, const struct event *event) {
     case EVENT_STOP:
         node->live = false;
         node->paused = false;
-        node->frozen = false;
+        node->paused_by_command = false;
         node->hung = false;
-        node->gave_up = false;
+        node->stepped_down = false;
         node->resigned = false;
         node->role = ROLE_FOLLOWER;
         node->follows = NODE_NONE;
         node->vote_until_us = TIME_PAST;
         node->heartbeat_us = TIME_PAST;
-        node->tried_us = TIME_PAST;
-        node->answers = SET_EMPTY;
+        node->last_attempt_us = TIME_PAST;
+        node->collected_votes = SET_EMPTY;
         node->changed_us = event->t_us;
         state_end_pre_vote(node);
         lose_lease(node);
         break;
     case EVENT_ERROR:
-        if (event->ended)
+        if (event->has_exited)
             node->stop_cause = STOP_EXIT;
         break;
     case EVENT_PAUSE:
@@ -279,51 +280,53 @@ static void on_node(struct state *self, const struct event *event) {
         /* A node is paused while it is frozen (from PAUSE to RESUME) or waits for its disk (from
          * HANG to STORE). */
         const bool pauses = event->kind == EVENT_PAUSE || event->kind == EVENT_HANG;
-        bool *flag =
-            event->kind == EVENT_PAUSE || event->kind == EVENT_RESUME ? &node->frozen : &node->hung;
+        bool *flag = event->kind == EVENT_PAUSE || event->kind == EVENT_RESUME
+                         ? &node->paused_by_command
+                         : &node->hung;
         if (*flag != pauses)
             node->changed_us = event->t_us;
 
         *flag = pauses;
-        node->paused = node->frozen || node->hung;
+        node->paused = node->paused_by_command || node->hung;
         break;
     }
     case EVENT_PRE_VOTE:
         node->pre_vote_us = event->t_us;
-        node->tried_us = event->t_us;
-        node->asked = SET_EMPTY; /* its SENDs follow */
-        node->answers = set_of(event->node);
-        node->gave_up = false;
+        node->last_attempt_us = event->t_us;
+        node->awaited_replies = SET_EMPTY; /* its SENDs follow */
+        node->collected_votes = set_of(event->node);
+        node->stepped_down = false;
         node->resigned = false;
         node->follows = NODE_NONE;
         break;
     case EVENT_LEASE:
         /* Only the first lease in a role is an election; the others renew it. */
-        if (!node->led)
+        if (!node->has_led)
             self->elections++;
-        if (node->lease_us < event->t_us)
-            node->leading_us = event->t_us;
-        node->led = true;
-        node->lease_us = event->lease_until_us;
-        node->leased_us = event->t_us;
+        if (node->lease_until_us < event->t_us)
+            node->leading_since_us = event->t_us;
+        node->has_led = true;
+        node->lease_until_us = event->lease_until_us;
+        node->lease_granted_us = event->t_us;
         node->lease_term = event->term;
         node->votes = event->votes;
         node->follows = NODE_NONE;
         for (uint8_t i = 0; i < self->elect.nodes; i++)
-            self->node[i].follows_winner |= has_chosen_winner(self, &self->node[i]);
+            self->node[i].follows_winner |= follows_elected_leader(self, &self->node[i]);
         break;
     case EVENT_FOLLOW:
         node->follows = leader;
         node->follows_term = event->term;
-        node->follows_winner = has_chosen_winner(self, node);
+        node->follows_winner = follows_elected_leader(self, node);
         if (self->subject->reports_roles && leader != NODE_NONE) {
             /* News from a third node is not a heartbeat.  If no message has been seen at all,
              * the news is taken to come from the leader.  A node that had to wait for its disk
              * reports its leader later than it has heard from it. */
-            if (node->heard == NODE_NONE)
+            if (node->last_sender == NODE_NONE)
                 node->heartbeat_us = event->t_us;
             else
-                node->heartbeat_us = node->heard == event->leader ? node->heard_us : TIME_PAST;
+                node->heartbeat_us =
+                    node->last_sender == event->leader ? node->last_received_us : TIME_PAST;
         }
         state_end_pre_vote(node);
         break;
@@ -332,15 +335,15 @@ static void on_node(struct state *self, const struct event *event) {
         node->released_us = event->t_us;
         break;
     case EVENT_WRITE:
-        self->refused += !event->accepted;
-        node->refused += !event->accepted;
+        self->rejected_writes += !event->accepted;
+        node->rejected_writes += !event->accepted;
         break;
     default:
         break;
     }
 }
 
-void state_event(struct state *self, const struct event *event) {
+void state_apply_event(struct state *self, const struct event *event) {
     /* The events that can change who acts or commits, and what they do to a leader.
      * All others have 0, which is OUTAGE_START. */
     static const enum outage_cause causes[EVENT_COUNT] = {
@@ -351,30 +354,30 @@ void state_event(struct state *self, const struct event *event) {
         [EVENT_COMMAND] = OUTAGE_ROLE,    [EVENT_VOTERS] = OUTAGE_ROLE,
         [EVENT_MEMBERSHIP] = OUTAGE_ROLE,
     };
-    const struct subject_trace *own = subject_trace_of(self->subject);
+    const struct subject_trace *hooks = subject_trace_of(self->subject);
     struct availability *now = &self->availability;
     if (event->t_us >= now->until_us)
         availability_expire(self, event->t_us, now);
 
     self->now_us = event->t_us;
-    if (own->fold != NULL)
-        own->fold(self, event);
+    if (hooks->fold != NULL)
+        hooks->fold(self, event);
 
     switch (event->kind) {
     case EVENT_SEND:
-        state_take_send(self, event);
+        state_apply_send(self, event);
         break;
     case EVENT_DELIVER:
     case EVENT_DROP:
-        state_take_arrival(self, event);
+        state_apply_arrival(self, event);
         break;
     case EVENT_COMMAND:
-        state_take_command(self, &event->command);
-        failovers_command(&now->failovers, self, &event->command);
+        state_apply_command(self, &event->command);
+        failovers_on_command(&now->failovers, self, &event->command);
         break;
     case EVENT_VIOLATION:
         if (event->property < PROPERTY_COUNT)
-            self->broken[event->property]++;
+            self->violation_counts[event->property]++;
         break;
     case EVENT_MEMBERSHIP:
         self->members = event->members;
@@ -388,7 +391,7 @@ void state_event(struct state *self, const struct event *event) {
     case EVENT_READY: /* the time that a cluster takes to start is not an outage */
         self->ready_us = event->t_us;
         *now = (struct availability){ .since_us = event->t_us,
-                                      .able_us = event->t_us,
+                                      .counted_until_us = event->t_us,
                                       .leaders = now->leaders };
         failovers_init(&now->failovers, self->has_many_leaders);
         availability_update(self, event->t_us, OUTAGE_START, NODE_NONE, now);
@@ -402,8 +405,8 @@ void state_event(struct state *self, const struct event *event) {
         if (self->subject->reports_roles)
             settle_voters(self);
         availability_update(self, event->t_us, causes[event->kind], event->node, now);
-        if (own->leaders_changed != NULL)
-            own->leaders_changed(self, event);
+        if (hooks->leaders_changed != NULL)
+            hooks->leaders_changed(self, event);
     }
 
     self->events++;

@@ -8,7 +8,7 @@
 
 static const struct subject *const *subjects;
 
-void subjects_use(const struct subject *const *list) {
+void subjects_register(const struct subject *const *list) {
     subjects = list;
 }
 

@@ -7,11 +7,11 @@
 #include "core/trace/event.h"
 #include "core/trace/subject.h"
 
-const struct command_info *subjects_command(int nth) {
+const struct command_info *subjects_command(int n) {
     const struct command_info *listed = NULL;
-    int index = COMMAND_OWN;
-    if (nth < index)
-        return &command_info[nth];
+    int index = COMMAND_CUSTOM;
+    if (n < index)
+        return &command_info[n];
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct command_info *row = subject_trace_of(*each)->commands;
@@ -19,7 +19,7 @@ const struct command_info *subjects_command(int nth) {
             continue;
 
         for (listed = row; row->word != NULL; row++) {
-            if (index++ == nth)
+            if (index++ == n)
                 return row;
         }
     }
@@ -27,11 +27,11 @@ const struct command_info *subjects_command(int nth) {
     return NULL;
 }
 
-const struct event_info *subjects_event(int nth) {
+const struct event_info *subjects_event(int n) {
     const struct event_info *listed = NULL;
-    int index = EVENT_OWN;
-    if (nth < index)
-        return &event_info[nth];
+    int index = EVENT_CUSTOM;
+    if (n < index)
+        return &event_info[n];
 
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
         const struct event_info *row = subject_trace_of(*each)->events;
@@ -39,7 +39,7 @@ const struct event_info *subjects_event(int nth) {
             continue;
 
         for (listed = row; row->name != NULL; row++) {
-            if (index++ == nth)
+            if (index++ == n)
                 return row;
         }
     }

@@ -18,7 +18,7 @@
 #include "core/trace/subject_trace.h"
 #include "core/trace/summary_source.h"
 
-const struct summary_info summary_info[SUMMARY_NUMBERS] = {
+const struct summary_info summary_info[SUMMARY_METRIC_COUNT] = {
     [SUMMARY_FAILOVER] = { "failover", "failover_us" },
     [SUMMARY_DOWNTIME] = { "downtime", "downtime_us" },
     [SUMMARY_SPLIT_BRAIN] = { "split brain", "split_brain_us" },
@@ -36,7 +36,7 @@ struct summary summary_unmeasured(void) {
 }
 
 /* Fills in the failover time, and what became of the leadership. */
-static void take_failovers(struct summary *self, const struct availability *availability,
+static void fill_failovers(struct summary *self, const struct availability *availability,
                            int64_t now_us) {
     const struct failovers *failovers = &availability->failovers;
     self->failovers = failovers->count;
@@ -66,11 +66,11 @@ static struct summary measure(const struct summary_source *source, const struct 
     self.leadership = LEADERSHIP_NEVER;
 
     if (state_is_ready(state) && availability->failovers.leader != NODE_NONE) {
-        take_failovers(&self, availability, now_us);
+        fill_failovers(&self, availability, now_us);
         if (self.has_many_leaders && self.leadership != LEADERSHIP_VACANT)
             self.leadership = LEADERSHIP_SHARED;
-        self.claimed_us = availability->split_us;
-        self.goes_on[SUMMARY_SPLIT_BRAIN] = !set_is_empty(source->split_brain_at(state, now_us));
+        self.claim_overlap_us = availability->overlap_us;
+        self.is_ongoing[SUMMARY_SPLIT_BRAIN] = !set_is_empty(source->split_brain_at(state, now_us));
     }
 
     self.source->measure(&self, state, now_us);
@@ -78,60 +78,59 @@ static struct summary measure(const struct summary_source *source, const struct 
 }
 
 /* How much waiting for a core there was in the known stretches of each of the three times. */
-struct waiting_within {
+struct cpu_waits {
     const struct busy *busy;
     int64_t ready_us; /* the cluster was seen to be well then, whatever its start had cost */
-    int64_t length_us[SUMMARY_TIMES], waited_us[SUMMARY_TIMES];
+    int64_t length_us[SUMMARY_TIME_METRIC_COUNT], waited_us[SUMMARY_TIME_METRIC_COUNT];
 };
 
 /* Adds a stretch.  The waiting in the lead_us before it counts, too, for it may be the cause. */
-static void add_waiting(struct waiting_within *self, enum summary_number number, int64_t from_us,
-                        int64_t length_us, int64_t lead_us) {
+static void add_cpu_wait(struct cpu_waits *self, enum summary_metric metric, int64_t from_us,
+                         int64_t length_us, int64_t lead_us) {
     if (length_us <= 0)
         return;
 
     const int64_t cause_us = time_min(from_us, time_max(from_us - lead_us, self->ready_us));
     const int64_t waited_us = busy_waited_us(self->busy, cause_us, from_us + length_us);
-    self->length_us[number] += length_us;
-    self->waited_us[number] = time_plus(self->waited_us[number], waited_us);
+    self->length_us[metric] += length_us;
+    self->waited_us[metric] = time_plus(self->waited_us[metric], waited_us);
 }
 
-static void on_waiting_stretch(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
-    add_waiting(context, is_pause ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
-                until_us - from_us, 0);
+static void on_interval(void *context, bool is_downtime, int64_t from_us, int64_t until_us) {
+    add_cpu_wait(context, is_downtime ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
+                 until_us - from_us, 0);
 }
 
 /* Adds an outage.  One that no kill or pause began may be that of a leader that was held up. */
-static void add_waiting_in_outage(struct waiting_within *self, const struct outage *outage,
-                                  int64_t failover_us) {
-    const bool by_itself = outage->cause == OUTAGE_ROLE || outage->cause == OUTAGE_LEASE;
-    add_waiting(self, SUMMARY_DOWNTIME, outage->from_us, outage->length_us,
-                by_itself ? failover_us : 0);
+static void add_outage_cpu_wait(struct cpu_waits *self, const struct outage *outage,
+                                int64_t failover_us) {
+    const bool is_spontaneous = outage->cause == OUTAGE_ROLE || outage->cause == OUTAGE_LEASE;
+    add_cpu_wait(self, SUMMARY_DOWNTIME, outage->from_us, outage->length_us,
+                 is_spontaneous ? failover_us : 0);
 }
 
 /* Finds the waiting within those stretches that the state still knows. */
-static struct waiting_within find_waiting(const struct summary_source *source,
-                                          const struct state *state, const struct availability *now,
-                                          int64_t now_us) {
+static struct cpu_waits find_cpu_waits(const struct summary_source *source,
+                                       const struct state *state, const struct availability *now,
+                                       int64_t now_us) {
     const int64_t failover_us = state->elect.timers.vote_timeout_us;
     const struct failover *longest = &now->failovers.longest;
-    struct waiting_within found = { .busy = &state->busy };
+    struct cpu_waits found = { .busy = &state->busy };
     found.ready_us = state_is_ready(state) ? state->ready_us : 0;
 
-    add_waiting(&found, SUMMARY_FAILOVER, longest->from_us, longest->length_us,
-                longest->is_by_fault ? 0 : failover_us);
+    add_cpu_wait(&found, SUMMARY_FAILOVER, longest->from_us, longest->length_us,
+                 longest->is_by_fault ? 0 : failover_us);
 
-    if (source->tell_stretches != NULL) {
-        source->tell_stretches(state, now_us,
-                               &(struct stretch_listener){ on_waiting_stretch, &found });
+    if (source->list_intervals != NULL) {
+        source->list_intervals(state, now_us, &(struct interval_listener){ on_interval, &found });
         return found;
     }
 
-    add_waiting_in_outage(&found, &now->longest_down, failover_us);
-    if (now->last_down.from_us != now->longest_down.from_us)
-        add_waiting_in_outage(&found, &now->last_down, failover_us);
-    add_waiting(&found, SUMMARY_SPLIT_BRAIN, now->last_harm_from_us,
-                now->last_harm_until_us - now->last_harm_from_us, 0);
+    add_outage_cpu_wait(&found, &now->longest_outage, failover_us);
+    if (now->last_outage.from_us != now->longest_outage.from_us)
+        add_outage_cpu_wait(&found, &now->last_outage, failover_us);
+    add_cpu_wait(&found, SUMMARY_SPLIT_BRAIN, now->last_split_brain_from_us,
+                 now->last_split_brain_until_us - now->last_split_brain_from_us, 0);
     return found;
 }
 
@@ -139,30 +138,30 @@ static struct waiting_within find_waiting(const struct summary_source *source,
  * knows is taken to have been as busy as the run on average. */
 static void mark_busy(struct summary *self, const struct state *state,
                       const struct availability *now, int64_t now_us) {
-    const struct waiting_within found = find_waiting(self->source, state, now, now_us);
+    const struct cpu_waits found = find_cpu_waits(self->source, state, now, now_us);
     const int64_t run_us = now_us - found.ready_us;
     const int64_t in_run_us = busy_waited_us(&state->busy, found.ready_us, now_us);
-    self->core_wait_us = busy_waited_us(&state->busy, TIME_PAST, now_us);
+    self->cpu_wait_us = busy_waited_us(&state->busy, TIME_PAST, now_us);
 
     bool has_times = false;
-    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++) {
-        const int64_t value_us = summary_value(self, number);
-        const int64_t unknown_us = time_max(value_us - found.length_us[number], 0);
+    for (enum summary_metric metric = 0; metric < SUMMARY_TIME_METRIC_COUNT; metric++) {
+        const int64_t value_us = summary_value(self, metric);
+        const int64_t unknown_us = time_max(value_us - found.length_us[metric], 0);
         const int64_t waited_us =
-            time_plus(found.waited_us[number], busy_share_us(in_run_us, unknown_us, run_us));
-        self->is_busy[number] = value_us > 0 && busy_changes_time(waited_us, value_us);
-        self->machine_busy |= self->is_busy[number];
+            time_plus(found.waited_us[metric], busy_share_us(in_run_us, unknown_us, run_us));
+        self->is_busy[metric] = value_us > 0 && busy_is_significant(waited_us, value_us);
+        self->machine_busy |= self->is_busy[metric];
         has_times |= value_us > 0;
     }
 
     /* That nothing happened is a result, too, and is one of the whole run. */
-    self->machine_busy |= !has_times && busy_changes_time(in_run_us, run_us);
+    self->machine_busy |= !has_times && busy_is_significant(in_run_us, run_us);
 }
 
-struct summary summary_by(const struct summary_source *source, const struct state *state,
-                          const struct availability *availability, int64_t now_us) {
+struct summary summary_from_source(const struct summary_source *source, const struct state *state,
+                                   const struct availability *availability, int64_t now_us) {
     struct summary self = measure(source, state, availability, now_us);
-    self.knows_machine = true;
+    self.has_load_data = true;
     if (state->busy.span_count > 0)
         mark_busy(&self, state, availability, now_us);
     return self;
@@ -170,9 +169,11 @@ struct summary summary_by(const struct summary_source *source, const struct stat
 
 struct summary summary_of(const struct state *state, int64_t now_us) {
     const struct availability availability = state_availability(state, now_us);
-    struct summary self = summary_by(summary_source_of(state), state, &availability, now_us);
-    self.is_split_timeless = self.split_brain_us == 0 && !self.goes_on[SUMMARY_SPLIT_BRAIN] &&
-                             (state->broken[PROPERTY_S2] > 0 || !set_is_empty(self.split_nodes));
+    struct summary self =
+        summary_from_source(summary_source_of(state), state, &availability, now_us);
+    self.is_split_instantaneous =
+        self.split_brain_us == 0 && !self.is_ongoing[SUMMARY_SPLIT_BRAIN] &&
+        (state->violation_counts[PROPERTY_SINGLE_LEADER] > 0 || !set_is_empty(self.split_nodes));
 
     if (subject_trace_of(state->subject)->measure_app != NULL)
         self.app = subject_trace_of(state->subject)->measure_app(state);
@@ -190,18 +191,18 @@ struct node_set summary_split_brain_at(const struct state *state, int64_t now_us
     return summary_source_of(state)->split_brain_at(state, now_us);
 }
 
-int64_t summary_value(const struct summary *self, enum summary_number number) {
-    REQUIRE(number < SUMMARY_NUMBERS);
+int64_t summary_value(const struct summary *self, enum summary_metric metric) {
+    REQUIRE(metric < SUMMARY_METRIC_COUNT);
 
     const int64_t values[] = { self->failover_us, self->downtime_us, self->split_brain_us,
                                self->lost_writes };
-    return values[number];
+    return values[metric];
 }
 
 struct summary summary_of_app(const struct summary *self) {
     struct summary app = summary_unmeasured();
     app.downtime_us = self->app.is_measured ? self->app.downtime_us : SUMMARY_UNMEASURED;
-    app.goes_on[SUMMARY_DOWNTIME] = self->app.goes_on;
+    app.is_ongoing[SUMMARY_DOWNTIME] = self->app.is_ongoing;
     app.is_busy[SUMMARY_DOWNTIME] = self->app.is_busy;
     return app;
 }
@@ -210,12 +211,12 @@ bool summary_needed_no_failover(const struct summary *self) {
     return self->leadership == LEADERSHIP_STAYED || self->leadership == LEADERSHIP_SHARED;
 }
 
-bool summary_hides_claims(const struct summary *self) {
-    return self->claimed_us - time_max(self->split_brain_us, 0) >= US_PER_S;
+bool summary_has_excess_claims(const struct summary *self) {
+    return self->claim_overlap_us - time_max(self->split_brain_us, 0) >= US_PER_S;
 }
 
-int64_t summary_lingering_us(const struct summary *self) {
-    return summary_hides_claims(self) && !self->has_many_leaders ? self->claimed_us : 0;
+int64_t summary_stale_leader_us(const struct summary *self) {
+    return summary_has_excess_claims(self) && !self->has_many_leaders ? self->claim_overlap_us : 0;
 }
 
 bool summary_downtime_is_provisional(const struct summary *self) {
@@ -233,49 +234,49 @@ struct short_text summary_time(int64_t us) {
     return us < US_PER_S ? short_time(us) : short_seconds(us);
 }
 
-static bool is_marked(const struct summary *self, enum summary_number number) {
-    return number < SUMMARY_TIMES && self->is_busy[number];
+static bool is_marked(const struct summary *self, enum summary_metric metric) {
+    return metric < SUMMARY_TIME_METRIC_COUNT && self->is_busy[metric];
 }
 
-static bool goes_on(const struct summary *self, enum summary_number number) {
-    return number < SUMMARY_TIMES && self->goes_on[number];
+static bool is_ongoing(const struct summary *self, enum summary_metric metric) {
+    return metric < SUMMARY_TIME_METRIC_COUNT && self->is_ongoing[metric];
 }
 
-static bool is_bound(const struct summary *self, enum summary_number number) {
-    return number == SUMMARY_DOWNTIME && self->is_lower_bound && !goes_on(self, number);
+static bool is_lower_bound(const struct summary *self, enum summary_metric metric) {
+    return metric == SUMMARY_DOWNTIME && self->is_lower_bound && !is_ongoing(self, metric);
 }
 
-struct short_text summary_cell(const struct summary *self, enum summary_number number) {
-    const int64_t value = summary_value(self, number);
-    if (is_marked(self, number) || goes_on(self, number) || is_bound(self, number))
-        return short_format("%s%s%s%s", is_bound(self, number) ? SUMMARY_MORE_THAN : "",
+struct short_text summary_cell(const struct summary *self, enum summary_metric metric) {
+    const int64_t value = summary_value(self, metric);
+    if (is_marked(self, metric) || is_ongoing(self, metric) || is_lower_bound(self, metric))
+        return short_format("%s%s%s%s", is_lower_bound(self, metric) ? SUMMARY_MORE_THAN : "",
                             summary_time(value).data,
-                            is_marked(self, number) ? SUMMARY_BUSY_MARK : "",
-                            goes_on(self, number) ? SUMMARY_GOES_ON_MARK : "");
+                            is_marked(self, metric) ? SUMMARY_BUSY_MARK : "",
+                            is_ongoing(self, metric) ? SUMMARY_ONGOING_MARK : "");
     if (value != SUMMARY_UNMEASURED) {
-        const bool is_time = number < SUMMARY_TIMES && value > 0;
+        const bool is_time = metric < SUMMARY_TIME_METRIC_COUNT && value > 0;
         return is_time ? summary_time(value) : short_count((uint64_t)value);
     }
 
-    if (number == SUMMARY_FAILOVER && summary_needed_no_failover(self))
+    if (metric == SUMMARY_FAILOVER && summary_needed_no_failover(self))
         return short_format("none");
-    if (number == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_VACANT)
+    if (metric == SUMMARY_FAILOVER && self->leadership == LEADERSHIP_VACANT)
         return short_format(SUMMARY_MORE_THAN "%s", summary_time(self->failover_due_us).data);
     return short_format("-");
 }
 
-void summary_describe_number(const struct summary *self, enum summary_number number,
+void summary_describe_metric(const struct summary *self, enum summary_metric metric,
                              struct text *out) {
-    const char *name = summary_info[number].name;
-    const int64_t value = summary_value(self, number);
-    const bool is_failover = number == SUMMARY_FAILOVER;
+    const char *name = summary_info[metric].name;
+    const int64_t value = summary_value(self, metric);
+    const bool is_failover = metric == SUMMARY_FAILOVER;
 
-    if (value > 0 && number == SUMMARY_LOST_WRITES)
-        text_addf(out, "%s lost write%s", summary_cell(self, number).data, plural((uint64_t)value));
-    else if (value > 0 || (value == 0 && is_failover) || goes_on(self, number))
-        text_addf(out, "%s %s%s%s", name, is_bound(self, number) ? SUMMARY_MORE_THAN : "",
-                  summary_time(value).data, is_marked(self, number) ? SUMMARY_BUSY_MARK : "");
-    else if (number == SUMMARY_SPLIT_BRAIN && self->is_split_timeless)
+    if (value > 0 && metric == SUMMARY_LOST_WRITES)
+        text_addf(out, "%s lost write%s", summary_cell(self, metric).data, plural((uint64_t)value));
+    else if (value > 0 || (value == 0 && is_failover) || is_ongoing(self, metric))
+        text_addf(out, "%s %s%s%s", name, is_lower_bound(self, metric) ? SUMMARY_MORE_THAN : "",
+                  summary_time(value).data, is_marked(self, metric) ? SUMMARY_BUSY_MARK : "");
+    else if (metric == SUMMARY_SPLIT_BRAIN && self->is_split_instantaneous)
         text_addf(out, "%s 0 s (%s)", name,
                   set_is_empty(self->split_nodes) ? "two claimed to lead" : "for an instant");
     else if (value == 0 || (is_failover && summary_needed_no_failover(self)))
@@ -287,11 +288,11 @@ void summary_describe_number(const struct summary *self, enum summary_number num
 }
 
 /* Writes a number as briefly as it can still be understood: "down 3.3s". */
-static void describe_briefly(const struct summary *self, enum summary_number number,
+static void describe_briefly(const struct summary *self, enum summary_metric metric,
                              struct text *out) {
-    static const char *const names[SUMMARY_NUMBERS] = { "failover", "down", "split", "lost" };
-    const struct short_text cell = summary_cell(self, number);
-    text_addf(out, "%s ", names[number]);
+    static const char *const names[SUMMARY_METRIC_COUNT] = { "failover", "down", "split", "lost" };
+    const struct short_text cell = summary_cell(self, metric);
+    text_addf(out, "%s ", names[metric]);
 
     for (const char *at = cell.data; *at != '\0'; at++) {
         if (*at != ' ')
@@ -299,18 +300,18 @@ static void describe_briefly(const struct summary *self, enum summary_number num
     }
 }
 
-static void describe_in_full(const struct summary *self, enum summary_number number,
+static void describe_in_full(const struct summary *self, enum summary_metric metric,
                              struct text *out) {
-    if (number == SUMMARY_DOWNTIME && goes_on(self, number) && self->downtime_us == 0) {
+    if (metric == SUMMARY_DOWNTIME && is_ongoing(self, metric) && self->downtime_us == 0) {
         text_add(out, "no leader at the end");
         return;
     }
 
-    summary_describe_number(self, number, out);
-    if (number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
+    summary_describe_metric(self, metric, out);
+    if (metric == SUMMARY_DOWNTIME && summary_downtime_is_provisional(self))
         text_add(out, " so far");
-    if (goes_on(self, number))
-        text_add(out, " (" SUMMARY_GOES_ON ")");
+    if (is_ongoing(self, metric))
+        text_add(out, " (" SUMMARY_ONGOING ")");
 }
 
 static void describe_app(const struct app_summary *app, struct text *out) {
@@ -319,14 +320,15 @@ static void describe_app(const struct app_summary *app, struct text *out) {
     else
         text_addf(out, SUMMARY_APP_NAME " %s%s%s", summary_time(app->downtime_us).data,
                   app->is_busy ? SUMMARY_BUSY_MARK : "",
-                  app->goes_on ? " (" SUMMARY_GOES_ON ")" : "");
+                  app->is_ongoing ? " (" SUMMARY_ONGOING ")" : "");
 }
 
-static void add_jobs(int64_t count, const char *how, const char *separator, struct text *out) {
+static void add_jobs(int64_t count, const char *adjective, const char *separator,
+                     struct text *out) {
     if (count == 0)
-        text_addf(out, "%sno %s job", separator, how);
+        text_addf(out, "%sno %s job", separator, adjective);
     else if (count > 0)
-        text_addf(out, "%s%s %s job%s", separator, short_count((uint64_t)count).data, how,
+        text_addf(out, "%s%s %s job%s", separator, short_count((uint64_t)count).data, adjective,
                   plural((uint64_t)count));
 }
 
@@ -341,7 +343,7 @@ void summary_describe_jobs(const struct summary *self, const char *separator, st
 }
 
 void summary_describe_app(const struct app_summary *self, struct text *out) {
-    if (self->goes_on)
+    if (self->is_ongoing)
         text_add(out, "your application had not recovered");
     else if (self->downtime_us == 0)
         text_add(out, "your application had no downtime");
@@ -363,17 +365,17 @@ void summary_describe(const struct summary *self, unsigned style, struct text *o
 
     const char *separator = (style & SUMMARY_ASCII) != 0 ? ", " : " · ";
     const bool with_lost = (style & SUMMARY_WITH_LOST) != 0 && self->counts_writes;
-    const enum summary_number end = with_lost ? SUMMARY_NUMBERS : SUMMARY_TIMES;
-    for (enum summary_number number = 0; number < end; number++) {
-        if (number > 0)
+    const enum summary_metric end = with_lost ? SUMMARY_METRIC_COUNT : SUMMARY_TIME_METRIC_COUNT;
+    for (enum summary_metric metric = 0; metric < end; metric++) {
+        if (metric > 0)
             text_add(out, separator);
         if ((style & SUMMARY_SHORT) != 0) {
-            describe_briefly(self, number, out);
+            describe_briefly(self, metric, out);
             continue;
         }
 
-        describe_in_full(self, number, out);
-        if (number == SUMMARY_DOWNTIME && self->app.is_measured) {
+        describe_in_full(self, metric, out);
+        if (metric == SUMMARY_DOWNTIME && self->app.is_measured) {
             text_add(out, separator);
             describe_app(&self->app, out);
         }
@@ -388,17 +390,17 @@ void summary_describe_writes(const struct summary *self, struct text *out) {
         return;
 
     const struct short_text all = short_count(self->acknowledged_writes);
-    const char *ending = plural(self->acknowledged_writes);
+    const char *suffix = plural(self->acknowledged_writes);
     if (self->acknowledged_writes == 0)
         text_add(out, "no write was acknowledged");
     else if (self->stores_nothing)
-        text_addf(out, "%s request%s answered, no data stored", all.data, ending);
+        text_addf(out, "%s request%s answered, no data stored", all.data, suffix);
     else if (self->lost_writes == SUMMARY_UNMEASURED)
-        text_addf(out, "%s acknowledged write%s, not read back", all.data, ending);
+        text_addf(out, "%s acknowledged write%s, not read back", all.data, suffix);
     else
         text_addf(out, "%s of %s acknowledged write%s lost",
                   self->lost_writes == 0 ? "none" : summary_cell(self, SUMMARY_LOST_WRITES).data,
-                  all.data, ending);
+                  all.data, suffix);
 }
 
 void summary_describe_store(const struct summary *self, unsigned style, struct text *out) {
@@ -412,13 +414,13 @@ void summary_describe_store(const struct summary *self, unsigned style, struct t
 }
 
 void summary_describe_claims(const struct summary *self, struct text *out) {
-    if (self->claimed_us == 0)
+    if (self->claim_overlap_us == 0)
         return;
 
     text_addf(out, "%s for %s",
               self->has_many_leaders ? "primaries were apart" : "two nodes claimed to lead",
-              summary_time(self->claimed_us).data);
-    if (!summary_hides_claims(self) || !self->counts_writes)
+              summary_time(self->claim_overlap_us).data);
+    if (!summary_has_excess_claims(self) || !self->counts_writes)
         return;
 
     text_add(out, self->split_brain_us > 0 ? ", longer than both were seen to acknowledge writes"
@@ -431,32 +433,32 @@ void summary_describe_busy(const struct summary *self, struct text *out) {
 
     /* The simulator has no events that say for how long. */
     text_add(out, SUMMARY_BUSY_MARK " The machine was busy: the run waited ");
-    if (self->core_wait_us > 0)
-        text_addf(out, "up to %s ", summary_time(self->core_wait_us).data);
+    if (self->cpu_wait_us > 0)
+        text_addf(out, "up to %s ", summary_time(self->cpu_wait_us).data);
     text_add(out, "for a core. Repeat it on a quiet machine.");
 }
 
 /* ---- intervals ---- */
 
 /* Hands out the interval of this number that is being collected, if there is one. */
-static void close_interval(struct summary_intervals *self, enum summary_number number) {
-    struct summary_interval *open = &self->open[number];
+static void close_interval(struct summary_intervals *self, enum summary_metric metric) {
+    struct summary_interval *open = &self->open[metric];
     if (open->until_us > open->from_us)
         self->put(self, open);
     open->from_us = open->until_us;
 }
 
-void summary_intervals_add(struct summary_intervals *self, enum summary_number number,
+void summary_intervals_add(struct summary_intervals *self, enum summary_metric metric,
                            int64_t from_us, int64_t until_us) {
-    struct summary_interval *open = &self->open[number];
+    struct summary_interval *open = &self->open[metric];
     if (until_us <= from_us)
         return;
 
     if (from_us != open->until_us)
-        close_interval(self, number);
+        close_interval(self, metric);
     if (open->until_us > open->from_us)
         from_us = open->from_us;
-    *open = (struct summary_interval){ number, from_us, until_us };
+    *open = (struct summary_interval){ metric, from_us, until_us };
 }
 
 void summary_intervals_advance(struct summary_intervals *self, const struct state *state,
@@ -464,14 +466,14 @@ void summary_intervals_advance(struct summary_intervals *self, const struct stat
     if (!state_is_ready(state))
         return;
 
-    summary_source_of(state)->follow(self, state, t_us, false);
+    summary_source_of(state)->collect_intervals(self, state, t_us, false);
     self->now_us = t_us;
 }
 
 void summary_intervals_end(struct summary_intervals *self, const struct state *state,
                            int64_t now_us) {
     summary_intervals_advance(self, state, now_us);
-    summary_source_of(state)->follow(self, state, now_us, true);
+    summary_source_of(state)->collect_intervals(self, state, now_us, true);
 
     close_interval(self, SUMMARY_DOWNTIME);
     close_interval(self, SUMMARY_SPLIT_BRAIN);

@@ -10,16 +10,16 @@
 #include "core/trace/summary.h"
 
 /* Is it known whether a node that claims to lead can also commit?  A poll does not tell. */
-static bool knows_who_commits(const struct state *state) {
+static bool can_observe_commits(const struct state *state) {
     return !state->subject->is_polled;
 }
 
-void summary_take_availability(struct summary *self, const struct availability *availability) {
+void summary_set_availability(struct summary *self, const struct availability *availability) {
     self->downtime_us = availability->downtime_us;
-    self->goes_on[SUMMARY_DOWNTIME] = set_is_empty(availability->able);
-    self->longest = availability->longest_down;
-    self->split_brain_us = availability->harm_us;
-    self->split_nodes = availability->harmful;
+    self->is_ongoing[SUMMARY_DOWNTIME] = set_is_empty(availability->serving);
+    self->longest_outage = availability->longest_outage;
+    self->split_brain_us = availability->split_brain_us;
+    self->split_nodes = availability->split_brain_nodes;
 }
 
 static void measure_roles(struct summary *self, const struct state *state, int64_t now_us) {
@@ -27,8 +27,8 @@ static void measure_roles(struct summary *self, const struct state *state, int64
         return;
 
     const struct availability now = state_availability(state, now_us);
-    summary_take_availability(self, &now);
-    if (knows_who_commits(state))
+    summary_set_availability(self, &now);
+    if (can_observe_commits(state))
         return;
 
     self->split_nodes = SET_EMPTY;
@@ -36,40 +36,40 @@ static void measure_roles(struct summary *self, const struct state *state, int64
         self->split_brain_us = SUMMARY_UNMEASURED;
 }
 
-static struct node_set able_rivals(const struct state *state, int64_t now_us) {
+static struct node_set conflicting_leaders(const struct state *state, int64_t now_us) {
     const struct availability now = state_availability(state, now_us);
     const bool is_split =
-        now.are_rivals && knows_who_commits(state) && leaders_are_several(now.able);
-    return is_split ? now.able : SET_EMPTY;
+        now.has_conflict && can_observe_commits(state) && leaders_are_several(now.serving);
+    return is_split ? now.serving : SET_EMPTY;
 }
 
 /* The intervals follow from how the totals grow, so nothing is left at the end.  Between two events
  * leases can only expire: a split brain lies at the beginning of that time, and downtime last. */
-static void follow_totals(struct summary_intervals *self, const struct state *state, int64_t now_us,
-                          bool is_end) {
+static void intervals_from_totals(struct summary_intervals *self, const struct state *state,
+                                  int64_t now_us, bool is_end) {
     if (is_end)
         return;
 
     const struct availability now = state_availability(state, now_us);
     summary_intervals_add(self, SUMMARY_DOWNTIME, now_us - (now.downtime_us - self->downtime_us),
                           now_us);
-    if (knows_who_commits(state))
+    if (can_observe_commits(state))
         summary_intervals_add(self, SUMMARY_SPLIT_BRAIN, self->now_us,
-                              self->now_us + now.harm_us - self->split_brain_us);
+                              self->now_us + now.split_brain_us - self->split_brain_us);
 
     self->downtime_us = now.downtime_us;
-    self->split_brain_us = now.harm_us;
+    self->split_brain_us = now.split_brain_us;
 }
 
 static const struct summary_source by_roles = {
     .measure = measure_roles,
-    .split_brain_at = able_rivals,
-    .follow = follow_totals,
+    .split_brain_at = conflicting_leaders,
+    .collect_intervals = intervals_from_totals,
 };
 
 const struct summary_source *summary_source_of(const struct state *state) {
     const struct subject_trace *trace = subject_trace_of(state->subject);
-    const struct summary_source *own =
+    const struct summary_source *custom =
         trace->summary_source != NULL ? trace->summary_source(state) : NULL;
-    return own != NULL ? own : &by_roles;
+    return custom != NULL ? custom : &by_roles;
 }

@@ -1,6 +1,6 @@
 /* The words of `survives`. */
 #include "core/trace/survives.h"
 
-#define X(symbol, word, what) { word, what },
+#define X(symbol, name, description) { name, description },
 const struct survivable_info survivable_info[SURVIVES_COUNT] = { SURVIVABLE_FAULTS(X) };
 #undef X

@@ -10,7 +10,7 @@ struct short_text short_term(uint32_t term) {
     return short_format("%u/%s", term_number(term), node_name(term_name(term)));
 }
 
-void term_describe(const char *before, uint32_t term, struct text *out) {
+void term_describe(const char *prefix, uint32_t term, struct text *out) {
     if (term != TERM_NONE)
-        text_addf(out, "%sterm %s", before, short_term(term).data);
+        text_addf(out, "%sterm %s", prefix, short_term(term).data);
 }

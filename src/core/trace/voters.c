@@ -13,55 +13,56 @@
 #include "core/trace/event.h"
 #include "core/trace/kinds.h"
 
-enum standing standing_after(enum standing before, const char *role) {
+enum voter_status voter_status_from_role(enum voter_status before, const char *role) {
     static const struct {
         const char *role;
-        enum standing standing;
-    } words[] = {
-        { "witness", STANDING_WITNESS },    { "arbiter", STANDING_WITNESS },
-        { "store", STANDING_STORE },        { "learner", STANDING_NON_VOTER },
-        { "observer", STANDING_NON_VOTER }, { "monitor", STANDING_NON_VOTER },
-        { "removed", STANDING_NON_VOTER },  { ROLE_NAME_STORE_LEADER, STANDING_STORE },
-        { "spare", STANDING_NON_VOTER },
+        enum voter_status voter_status;
+    } roles[] = {
+        { "witness", VOTER_STATUS_WITNESS },    { "arbiter", VOTER_STATUS_WITNESS },
+        { "store", VOTER_STATUS_STORE },        { "learner", VOTER_STATUS_NON_VOTER },
+        { "observer", VOTER_STATUS_NON_VOTER }, { "monitor", VOTER_STATUS_NON_VOTER },
+        { "removed", VOTER_STATUS_NON_VOTER },  { ROLE_NAME_STORE_LEADER, VOTER_STATUS_STORE },
+        { "spare", VOTER_STATUS_NON_VOTER },
     };
-    if (role_is_unanswered(role))
+    if (role_is_unresponsive(role))
         return before;
 
-    for (size_t i = 0; i < COUNT_OF(words); i++) {
-        if (text_equal(role, words[i].role))
-            return words[i].standing;
+    for (size_t i = 0; i < COUNT_OF(roles); i++) {
+        if (text_equal(role, roles[i].role))
+            return roles[i].voter_status;
     }
 
-    return STANDING_FULL;
+    return VOTER_STATUS_FULL;
 }
 
 /* ---- questions ---- */
 
 static bool is_majority_of(struct node_set list, struct node_set votes) {
-    return 2 * set_count(set_and(votes, list)) > set_count(list);
+    return 2 * set_count(set_intersect(votes, list)) > set_count(list);
 }
 
-bool voters_are_told(const struct voters *self) {
-    return !set_is_empty(self->list) || !set_equal(self->with[STANDING_FULL], set_all(self->nodes));
+bool voters_are_specified(const struct voters *self) {
+    return !set_is_empty(self->list) ||
+           !set_equal(self->by_status[VOTER_STATUS_FULL], set_all(self->nodes));
 }
 
-struct node_set voters_now(const struct voters *self) {
+struct node_set voters_current(const struct voters *self) {
     if (!set_is_empty(self->list))
         return self->list;
 
-    const struct node_set stores = self->with[STANDING_STORE], all = set_all(self->nodes);
+    const struct node_set stores = self->by_status[VOTER_STATUS_STORE], all = set_all(self->nodes);
     if (!set_is_empty(stores))
         return stores;
 
     /* A cluster does not get rid of its duties by having every node call itself a learner. */
-    const struct node_set voters = set_minus(all, self->with[STANDING_NON_VOTER]);
+    const struct node_set voters = set_minus(all, self->by_status[VOTER_STATUS_NON_VOTER]);
     return set_is_empty(voters) ? all : voters;
 }
 
 struct node_set voters_electable(const struct voters *self) {
-    const struct node_set voters = voters_now(self), full = self->with[STANDING_FULL];
-    if (!set_is_empty(set_and(voters, full)))
-        return set_and(voters, full);
+    const struct node_set voters = voters_current(self), full = self->by_status[VOTER_STATUS_FULL];
+    if (!set_is_empty(set_intersect(voters, full)))
+        return set_intersect(voters, full);
     return set_is_empty(full) ? voters : full;
 }
 
@@ -79,7 +80,7 @@ struct node_set voters_proposers(const struct voters *self) {
 struct node_set voters_counted_by(const struct voters *self, uint8_t node, struct node_set votes) {
     const struct voter_view view = self->view[node];
     if (set_is_empty(view.voters))
-        return voters_now(self);
+        return voters_current(self);
     return !set_is_empty(view.next) && is_majority_of(view.voters, votes) ? view.next : view.voters;
 }
 
@@ -88,12 +89,12 @@ bool voters_satisfy(const struct voters *self, uint8_t node, struct node_set vot
 }
 
 /* Do all links within the group work, and is it a majority for each proposer in it? */
-static bool is_united(const struct voters *self, struct node_set group, struct node_set proposers,
-                      const struct node_set blocked[]) {
+static bool is_viable_quorum(const struct voters *self, struct node_set group,
+                             struct node_set proposers, const struct node_set blocked[]) {
     for (uint8_t i = 0; i < self->nodes; i++) {
         if (!set_has(group, i))
             continue;
-        if (!set_is_empty(set_and(blocked[i], group)))
+        if (!set_is_empty(set_intersect(blocked[i], group)))
             return false;
         if (set_has(proposers, i) && !voters_satisfy(self, i, group))
             return false;
@@ -102,18 +103,18 @@ static bool is_united(const struct voters *self, struct node_set group, struct n
     return true;
 }
 
-bool voters_can_elect(const struct voters *self, struct node_set awake,
+bool voters_can_elect(const struct voters *self, struct node_set running,
                       const struct node_set blocked[]) {
-    const struct node_set voters = voters_now(self), electable = voters_electable(self);
+    const struct node_set voters = voters_current(self), electable = voters_electable(self);
     const struct node_set proposers = voters_proposers(self);
-    if (!is_majority_of(voters, awake))
+    if (!is_majority_of(voters, running))
         return false;
 
     /* This visits every subset of the awake nodes, all of them first. */
-    for (struct node_set group = awake; !set_is_empty(group);
-         group.bits = (uint16_t)((group.bits - 1) & awake.bits)) {
-        if (is_majority_of(voters, group) && !set_is_empty(set_and(group, electable)) &&
-            is_united(self, group, proposers, blocked))
+    for (struct node_set group = running; !set_is_empty(group);
+         group.bits = (uint16_t)((group.bits - 1) & running.bits)) {
+        if (is_majority_of(voters, group) && !set_is_empty(set_intersect(group, electable)) &&
+            is_viable_quorum(self, group, proposers, blocked))
             return true;
     }
 
@@ -122,34 +123,34 @@ bool voters_can_elect(const struct voters *self, struct node_set awake,
 
 /* ---- changes ---- */
 
-void voters_init(struct voters *self, uint8_t nodes, struct node_set given) {
-    *self = (struct voters){ .nodes = nodes, .given = given, .list = given };
-    self->with[STANDING_FULL] = set_all(nodes);
+void voters_init(struct voters *self, uint8_t nodes, struct node_set initial) {
+    *self = (struct voters){ .nodes = nodes, .initial = initial, .list = initial };
+    self->by_status[VOTER_STATUS_FULL] = set_all(nodes);
 }
 
-void voters_take_kinds(struct voters *self, const struct kinds *kinds) {
+void voters_set_kinds(struct voters *self, const struct kinds *kinds) {
     self->kinds = *kinds;
     for (uint8_t node = 0; node < self->nodes; node++)
-        voters_take_role(self, node, kind_words[kinds_of_node(kinds, node)]);
+        voters_set_role(self, node, kind_names[kinds_of_node(kinds, node)]);
 }
 
 /* Returns the standing of a node of this kind whose role says nothing about it. */
-static enum standing usual_standing(enum kind kind) {
-    return kind == KIND_PROXY ? STANDING_NON_VOTER
-                              : standing_after(STANDING_FULL, kind_words[kind]);
+static enum voter_status default_status(enum kind kind) {
+    return kind == KIND_PROXY ? VOTER_STATUS_NON_VOTER
+                              : voter_status_from_role(VOTER_STATUS_FULL, kind_names[kind]);
 }
 
-void voters_take_role(struct voters *self, uint8_t node, const char *role) {
-    enum standing before = STANDING_FULL;
-    while (!set_has(self->with[before], node))
+void voters_set_role(struct voters *self, uint8_t node, const char *role) {
+    enum voter_status before = VOTER_STATUS_FULL;
+    while (!set_has(self->by_status[before], node))
         before++;
 
-    enum standing after = standing_after(before, role);
-    if (after == STANDING_FULL && set_has(kinds_non_members(&self->kinds), node))
-        after = usual_standing(kinds_of_node(&self->kinds, node));
+    enum voter_status after = voter_status_from_role(before, role);
+    if (after == VOTER_STATUS_FULL && set_has(kinds_non_members(&self->kinds), node))
+        after = default_status(kinds_of_node(&self->kinds, node));
 
-    self->with[before] = set_without(self->with[before], node);
-    self->with[after] = set_with(self->with[after], node);
+    self->by_status[before] = set_without(self->by_status[before], node);
+    self->by_status[after] = set_with(self->by_status[after], node);
 }
 
 /* Returns the nodes whose view has these voters; with the empty set, those without a view. */
@@ -163,7 +164,7 @@ static struct node_set holders_of(const struct voters *self, struct node_set lis
 }
 
 /* Makes the view that most nodes have the list that counts.  In a tie the present one stays. */
-static void follow_most(struct voters *self) {
+static void adopt_most_common_view(struct voters *self) {
     int most = set_is_empty(self->list) ? 0 : set_count(holders_of(self, self->list));
     for (uint8_t i = 0; i < self->nodes; i++) {
         const struct node_set list = self->view[i].voters;
@@ -175,26 +176,27 @@ static void follow_most(struct voters *self) {
     }
 }
 
-void voters_take_view(struct voters *self, uint8_t node, struct voter_view view, bool forms) {
+void voters_set_view(struct voters *self, uint8_t node, struct voter_view view, bool is_forming) {
     const struct node_set all = set_all(self->nodes);
-    self->view[node] = (struct voter_view){ set_and(view.voters, all), set_and(view.next, all) };
+    self->view[node] =
+        (struct voter_view){ set_intersect(view.voters, all), set_intersect(view.next, all) };
     self->outdated = set_without(self->outdated, node);
-    if (!forms)
+    if (!is_forming)
         return;
 
-    if (set_is_empty(self->given))
-        follow_most(self);
-    else if (!set_equal(view.voters, self->given))
+    if (set_is_empty(self->initial))
+        adopt_most_common_view(self);
+    else if (!set_equal(view.voters, self->initial))
         self->outdated = set_with(self->outdated, node);
 }
 
-void voters_settle(struct voters *self, uint8_t node, struct node_set backers) {
-    const struct node_set list = self->view[node].voters, old = voters_now(self);
+void voters_try_adopt(struct voters *self, uint8_t node, struct node_set supporters) {
+    const struct node_set list = self->view[node].voters, old = voters_current(self);
     if (set_is_empty(list) || set_equal(list, self->list) || set_has(self->outdated, node))
         return;
 
     const struct node_set sharers =
-        set_or(holders_of(self, list), set_and(backers, holders_of(self, SET_EMPTY)));
+        set_union(holders_of(self, list), set_intersect(supporters, holders_of(self, SET_EMPTY)));
     /* A node in joint consensus elects nobody without the new voters, either. */
     struct node_set bound = sharers;
     for (uint8_t i = 0; i < self->nodes; i++) {
@@ -205,6 +207,6 @@ void voters_settle(struct voters *self, uint8_t node, struct node_set backers) {
     if (!is_majority_of(list, sharers) || is_majority_of(old, set_minus(old, bound)))
         return;
 
-    self->outdated = set_minus(set_or(self->outdated, holders_of(self, old)), sharers);
+    self->outdated = set_minus(set_union(self->outdated, holders_of(self, old)), sharers);
     self->list = list;
 }

@@ -28,8 +28,8 @@ const char *const bound_names[] = { BOUNDS(X) };
 #undef X
 
 /* value * times / over, rounded up. */
-static int64_t scale(int64_t value, int64_t times, int64_t over) {
-    return (value * times + over - 1) / over;
+static int64_t scale(int64_t value, int64_t numerator, int64_t denominator) {
+    return (value * numerator + denominator - 1) / denominator;
 }
 
 /* Like timers_derive(), but in units, and the smallest whole numbers that satisfy every
@@ -48,7 +48,7 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
         .lease_us = ticks->lease * tick,
         .vote_timeout_us = ticks->vote_timeout * tick,
         .pre_vote_interval_us = ticks->pre_vote_interval * tick,
-        .drift_ppm = config->drift ? DRIFT_PPM : 0,
+        .drift_ppm = config->has_drift ? DRIFT_PPM : 0,
     };
     /* Rates of clocks, in millionths.  Timers run on the nodes' clocks: a real time is scaled by
      * `fast` to make a timer that lasts at least so long, and a timer by 1/`slow` to get the
@@ -81,9 +81,9 @@ static struct timers derive(const struct explore_config *config, int64_t tick) {
 
     /* The membership delay, L/(1-rho) = 5L/4, must be a whole number; so must L/2, which is the
      * length of a vote when that rule is broken. */
-    if (config->drift)
+    if (config->has_drift)
         timers.lease_us = scale(timers.lease_us, 1, 4) * 4;
-    if (rule_broken(config->elect.broken, RULE_LEASE_WITHIN_VOTES))
+    if (rule_is_broken(config->elect.broken, RULE_LEASE_WITHIN_VOTES))
         timers.lease_us += timers.lease_us % 2;
     /* A vote on the fastest clock must outlast a lease on the slowest. */
     if (timers.vote_timeout_us == 0)
@@ -97,7 +97,7 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
     REQUIRE(self->elect.nodes >= NODES_MIN && self->elect.nodes <= EXPLORE_NODES_MAX);
 
     /* With five units to a tick, a clock that is off by a fifth gains or loses a whole unit. */
-    const int64_t tick = self->drift ? 5 : 1;
+    const int64_t tick = self->has_drift ? 5 : 1;
     self->unit_us = unit_us;
     self->tick_us = tick * unit_us;
     /* If a broken rule lets a node return to an old term, the absolute values of terms matter. */
@@ -105,7 +105,7 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
         self->reductions &= (uint16_t) ~(1 << REDUCE_TERMS);
 
     /* The ring is in the order of the nodes' numbers. */
-    elect_ring(&self->elect, order, self->elect.nodes);
+    elect_set_ring(&self->elect, order, self->elect.nodes);
 
     struct timers *timers = &self->elect.timers;
     *timers = derive(self, tick);
@@ -120,23 +120,24 @@ bool explore_configure(struct explore_config *self, int64_t unit_us) {
         longest_us = time_max(longest_us, *all[i]);
     }
 
-    self->intact = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
-                   timers_hold(timers, INEQUALITY_VOTE_COVERS_LEASE);
+    self->is_safe_config = self->elect.policy != QUORUM_NONE && self->elect.broken.bits == 0 &&
+                           timers_satisfy(timers, INEQUALITY_VOTE_COVERS_LEASE);
     /* A revived node's wait to join the active list, and the membership delay, are packed too. */
-    longest_us =
-        time_max(longest_us, time_max(timers_join_us(timers), timers_membership_delay_us(timers)));
+    longest_us = time_max(
+        longest_us, time_max(timers_join_delay_us(timers), timers_membership_delay_us(timers)));
     return self->ticks.hop <= DELAY_TICKS_MAX && longest_us <= UNITS_MAX * unit_us;
 }
 
 /* ---- start states ----
  *
- * Normally there is one: all nodes start at once with empty storage.  With `drift` there is one for
- * each assignment of fast and slow clocks.  With `any`, each node is also in any local state: it
- * has never voted, is bound to any node for any time, or is a candidate.  None holds a lease, as
- * that rests on the votes of others.  The index of a start state is a mixed-radix number. */
+ * Normally there is one: all nodes start at once with empty storage.  With `has_drift` there is one
+ * for each assignment of fast and slow clocks.  With `has_arbitrary_start`, each node is also in
+ * any local state: it has never voted, is bound to any node for any time, or is a candidate.  None
+ * holds a lease, as that rests on the votes of others.  The index of a start state is a mixed-radix
+ * number. */
 
 struct local_states {
-    uint64_t bound, all; /* local states of a follower that has voted; all local states */
+    uint64_t voted, all; /* local states of a follower that has voted; all local states */
 };
 
 /* Counts the local states of one node.  Two have never voted: with or without a recent pre-vote.
@@ -146,14 +147,14 @@ static struct local_states count_choices(const struct explore_config *config) {
     const uint64_t vote_ends =
         (uint64_t)(config->elect.timers.vote_timeout_us / config->unit_us) + 1;
     const uint64_t candidates = 2 * START_TERMS * vote_ends;
-    const uint64_t bound = candidates * config->elect.nodes;
-    return (struct local_states){ bound, 2 + bound + candidates };
+    const uint64_t voted = candidates * config->elect.nodes;
+    return (struct local_states){ voted, 2 + voted + candidates };
 }
 
-uint64_t explore_starts(const struct explore_config *config) {
+uint64_t explore_initial_state_count(const struct explore_config *config) {
     const uint64_t choices = count_choices(config).all;
-    uint64_t count = config->drift ? UINT64_C(1) << config->elect.nodes : 1;
-    for (int i = 0; config->any && i < config->elect.nodes; i++) {
+    uint64_t count = config->has_drift ? UINT64_C(1) << config->elect.nodes : 1;
+    for (int i = 0; config->has_arbitrary_start && i < config->elect.nodes; i++) {
         if (count > UINT64_MAX / choices)
             return UINT64_MAX;
         count *= choices;
@@ -163,35 +164,36 @@ uint64_t explore_starts(const struct explore_config *config) {
 }
 
 /* Removes the lowest digit in this radix from the number, and returns it. */
-static uint64_t take_digit(uint64_t *number, uint64_t radix) {
+static uint64_t pop_digit(uint64_t *number, uint64_t radix) {
     const uint64_t digit = *number % radix;
     *number /= radix;
     return digit;
 }
 
-void explore_any_state(const struct explore_config *config, uint64_t *index, struct elect *elect) {
+void explore_set_arbitrary_state(const struct explore_config *config, uint64_t *index,
+                                 struct elect *elect) {
     /* First come the two states that have never voted, then the followers, then the candidates. */
     const struct local_states choices = count_choices(config);
-    uint64_t choice = take_digit(index, choices.all);
+    uint64_t choice = pop_digit(index, choices.all);
     /* *elect is a node that has just started, at time 0; choice 0 leaves it so. */
     if (choice == 1)
-        elect->pre_vote_us = 0;
+        elect->last_pre_vote_us = 0;
     if (choice < 2)
         return;
 
-    const bool is_candidate = choice - 2 >= choices.bound;
-    choice -= is_candidate ? 2 + choices.bound : 2;
-    const bool odd = take_digit(&choice, 2) == 1;
-    elect->hard_state.term = (uint32_t)take_digit(&choice, START_TERMS) + 1;
+    const bool is_candidate = choice - 2 >= choices.voted;
+    choice -= is_candidate ? 2 + choices.voted : 2;
+    const bool odd = pop_digit(&choice, 2) == 1;
+    elect->hard_state.term = (uint32_t)pop_digit(&choice, START_TERMS) + 1;
     /* What is left of `choice` after this is the rest of its vote, in units. */
-    elect->hard_state.voted =
-        is_candidate ? elect->me : (uint8_t)take_digit(&choice, config->elect.nodes);
+    elect->hard_state.voted_for =
+        is_candidate ? elect->id : (uint8_t)pop_digit(&choice, config->elect.nodes);
     elect->vote_until_us = (int64_t)choice * config->unit_us;
     if (is_candidate) { /* just now, or so long ago that it is about to give up */
         elect->role = ROLE_CANDIDATE;
         elect->candidate_since_us = odd ? config->unit_us - config->elect.timers.lease_us : 0;
-        elect->heartbeat_us = 0;
+        elect->next_heartbeat_us = 0;
     } else if (odd) { /* it has just stood for election */
-        elect->pre_vote_us = 0;
+        elect->last_pre_vote_us = 0;
     }
 }

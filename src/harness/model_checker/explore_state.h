@@ -31,15 +31,15 @@ enum {
     DRIFT_PPM = 200000,
 };
 
-enum life { LIFE_DOWN, LIFE_UP, LIFE_PAUSED };
+enum explore_node_status { EXPLORE_NODE_DOWN, EXPLORE_NODE_UP, EXPLORE_NODE_PAUSED };
 
 /* A message in flight. */
 struct flight {
     struct message message;
     uint8_t to;
-    uint8_t rest; /* ticks it may still travel */
-    bool late;    /* held back: may arrive at any time, out of order */
-    uint32_t id;  /* for traces; not part of the state */
+    uint8_t ticks_left; /* ticks it may still travel */
+    bool is_late;       /* held back: may arrive at any time, out of order */
+    uint32_t id;        /* for traces; not part of the state */
 };
 
 /* The leases granted so far that a later one could still conflict with.  Only the judges use it. */
@@ -54,8 +54,8 @@ struct grants {
 };
 
 struct explore_node {
-    enum life life;
-    bool holds_write; /* paused amid a leader write, which leaves when it resumes */
+    enum explore_node_status status;
+    bool has_pending_write; /* paused amid a leader write, which leaves when it resumes */
     uint32_t write_term;
     struct node_set members; /* the active list that its lease was counted by */
     struct node_set voters;  /* who voted for it in its current term; not of followers */
@@ -69,10 +69,10 @@ struct explore_state {
     uint32_t last_id;
     uint8_t flight_count;
     bool overflow; /* something did not fit: this state must not be used */
-    uint8_t left[BOUND_COUNT];
+    uint8_t faults_left[BOUND_COUNT];
     struct node_set blocked[EXPLORE_NODES_MAX]; /* [from]: the nodes it cannot reach */
     struct fence fence;
-    struct active active;
+    struct membership_manager active;
     struct grants grants;
     struct flight flight[FLIGHTS_MAX];
     struct explore_node node[EXPLORE_NODES_MAX];
@@ -84,7 +84,7 @@ static inline int64_t local_us(const struct explore_state *self, uint8_t node) {
 }
 
 /* Is this reduction switched on? */
-static inline bool reduces(const struct explore_config *config, enum reduction reduction) {
+static inline bool has_reduction(const struct explore_config *config, enum reduction reduction) {
     return (config->reductions >> reduction & 1) != 0;
 }
 
@@ -101,25 +101,25 @@ static inline bool has_fixed_quorum(const struct explore_config *config) {
 
 /* Old terms may be forgotten, unless a broken rule lets a node return to one. */
 static inline bool terms_only_rise(const struct explore_config *config) {
-    return !rule_broken(config->elect.broken, RULE_STABLE_STORAGE) &&
-           !rule_broken(config->elect.broken, RULE_TERM_ORDER) &&
-           !rule_broken(config->elect.broken, RULE_REPLY_TERM);
+    return !rule_is_broken(config->elect.broken, RULE_STABLE_STORAGE) &&
+           !rule_is_broken(config->elect.broken, RULE_TERM_ORDER) &&
+           !rule_is_broken(config->elect.broken, RULE_REPLY_TERM);
 }
 
 /* Is no fault left to choose? */
 static inline bool faults_are_spent(const struct explore_state *self) {
     static const uint8_t none[BOUND_COUNT];
-    return memcmp(self->left, none, sizeof none) == 0;
+    return memcmp(self->faults_left, none, sizeof none) == 0;
 }
 
 /* The faults that may still begin while a message is under way: a bit per enum bound. */
-static inline unsigned interruptions(const struct explore_state *self) {
+static inline unsigned possible_mid_tick_faults(const struct explore_state *self) {
     unsigned bits = 0;
     if (faults_are_spent(self))
         return 0;
     for (int i = 0; i < BOUND_COUNT; i++)
-        bits |= (unsigned)(self->left[i] > 0) << i;
-    if (!self->config->between_ticks || self->config->ticks.hop > 0)
+        bits |= (unsigned)(self->faults_left[i] > 0) << i;
+    if (!self->config->faults_between_ticks || self->config->ticks.hop > 0)
         return bits;
     return bits & (1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES | 1u << BOUND_LATE);
 }
@@ -127,7 +127,7 @@ static inline unsigned interruptions(const struct explore_state *self) {
 /* Is no link cut, and just one cut left?  Then no healing can come before that cut. */
 static inline bool has_one_cut_left(const struct explore_state *self) {
     static const struct node_set none[EXPLORE_NODES_MAX];
-    return self->left[BOUND_CUTS] == 1 && memcmp(self->blocked, none, sizeof none) == 0;
+    return self->faults_left[BOUND_CUTS] == 1 && memcmp(self->blocked, none, sizeof none) == 0;
 }
 
 /* Is a message in flight from one node to the other? */

@@ -43,15 +43,15 @@ static void add(struct moves *moves, enum move_kind kind, uint8_t a, uint8_t b) 
  * of a link can arrive.  Any late one can, but of equal ones one will do. */
 static bool can_arrive(const struct explore_state *self, int at) {
     const struct flight *flight = &self->flight[at];
-    if (self->node[flight->to].life != LIFE_UP)
+    if (self->node[flight->to].status != EXPLORE_NODE_UP)
         return false;
     if (at == 0)
         return true;
 
     const struct flight *before = flight - 1;
-    if (!flight->late)
+    if (!flight->is_late)
         return before->message.from != flight->message.from || before->to != flight->to;
-    return !before->late || essence_key(self, before) != essence_key(self, flight);
+    return !before->is_late || reduce_flight_key(self, before) != reduce_flight_key(self, flight);
 }
 
 /* Adds the delivery of the flight at this index, and each fault that may hit it.  The fate of a
@@ -63,28 +63,30 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
     /* This is true of direct messages, too; but no node waits for those, so the test below
      * fails. */
     const bool needs_ack = message->kind != MESSAGE_ACKNOWLEDGEMENT;
-    const bool loses = self->left[BOUND_LOSSES] > 0, holds = self->left[BOUND_LATE] > 0;
+    const bool may_lose = self->faults_left[BOUND_LOSSES] > 0,
+               may_delay = self->faults_left[BOUND_LATE] > 0;
     add(moves, MOVE_DELIVER, at, 0);
 
     /* An acknowledgement that is taken at once is never in flight, so its fate is chosen here.
      * Over a cut link it is lost anyway. */
-    if (needs_ack && (loses || holds) && !set_has(self->blocked[flight->to], message->from) &&
+    if (needs_ack && (may_lose || may_delay) &&
+        !set_has(self->blocked[flight->to], message->from) &&
         reduce_ack_ends_wait(self, message->from, message)) {
-        if (loses)
+        if (may_lose)
             add(moves, MOVE_DELIVER_LOST_ACK, at, 0);
-        if (holds)
+        if (may_delay)
             add(moves, MOVE_DELIVER_LATE_ACK, at, 0);
     }
 
     /* A late message suffers no second fault. */
-    if (flight->late)
+    if (flight->is_late)
         return; /* held back for ever is as good as lost */
-    if (loses)
+    if (may_lose)
         add(moves, MOVE_LOSE, at, 0);
-    if (holds)
-        add(moves, MOVE_HOLD, at, 0);
-    if (needs_ack && self->left[BOUND_DUPLICATES] > 0)
-        add(moves, MOVE_DOUBLE, at, 0);
+    if (may_delay)
+        add(moves, MOVE_DELAY, at, 0);
+    if (needs_ack && self->faults_left[BOUND_DUPLICATES] > 0)
+        add(moves, MOVE_DUPLICATE, at, 0);
 }
 
 /* Adds the one-way cuts of links.  due: something must happen before time passes.
@@ -93,7 +95,7 @@ static void add_message_moves(struct moves *moves, uint8_t at) {
 static void add_cuts(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
     const uint8_t nodes = self->config->elect.nodes;
-    const bool every = !due || !reduces(self->config, REDUCE_CUTS);
+    const bool every = !due || !has_reduction(self->config, REDUCE_CUTS);
     /* A link is busy if a message is in flight on it, or will be acknowledged over it. */
     struct node_set busy[EXPLORE_NODES_MAX] = { 0 }; /* [from] */
     for (int i = 0; i < self->flight_count; i++) {
@@ -118,22 +120,22 @@ static void add_cuts(struct moves *moves, bool due) {
  * nothing.  due: something must happen before time passes. */
 static void add_faults(struct moves *moves, bool due) {
     const struct explore_state *self = moves->state;
-    const uint8_t nodes = self->config->elect.nodes, *left = self->left;
+    const uint8_t nodes = self->config->elect.nodes, *left = self->faults_left;
     bool cut = false;
 
     for (uint8_t i = 0; i < nodes; i++) {
         const struct explore_node *node = &self->node[i];
         cut |= !set_is_empty(self->blocked[i]);
-        if (node->life == LIFE_DOWN)
+        if (node->status == EXPLORE_NODE_DOWN)
             add(moves, MOVE_REVIVE, i, 0);
         else if (left[BOUND_KILLS] > 0)
             add(moves, MOVE_KILL, i, 0);
-        if (node->life == LIFE_PAUSED)
+        if (node->status == EXPLORE_NODE_PAUSED)
             add(moves, MOVE_RESUME, i, 0);
-        if (node->life != LIFE_UP)
+        if (node->status != EXPLORE_NODE_UP)
             continue;
 
-        const bool leads = elect_leads(&node->elect, local_us(self, i));
+        const bool leads = elect_is_leader(&node->elect, local_us(self, i));
         if (left[BOUND_RESIGNS] > 0 && leads)
             add(moves, MOVE_RESIGN, i, 0);
         if (left[BOUND_PAUSES] > 0)
@@ -161,7 +163,7 @@ static void add_faults(struct moves *moves, bool due) {
 static uint8_t ticks_to_pass(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
     const int64_t tick_us = self->config->tick_us;
-    if (!reduces(self->config, REDUCE_JUMP) || self->flight_count > 0)
+    if (!has_reduction(self->config, REDUCE_JUMP) || self->flight_count > 0)
         return 1;
     if (!faults_are_spent(self))
         return 1;
@@ -170,7 +172,7 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
     int64_t next_us = self->now_us + 100 * tick_us;
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &self->node[i];
-        if (node->life != LIFE_UP || !set_is_empty(self->blocked[i]))
+        if (node->status != EXPLORE_NODE_UP || !set_is_empty(self->blocked[i]))
             return 1;
         const int64_t due_us = elect_deadline(&node->elect, config);
         next_us = time_min(next_us, node_clock_cluster(&node->clock, due_us));
@@ -178,11 +180,11 @@ static uint8_t ticks_to_pass(const struct explore_state *self) {
 
     /* The next change of the active list is due, too.  The result is rounded up to whole ticks. */
     if (config->policy == QUORUM_ACTIVE)
-        next_us = time_min(next_us, active_next_us(&self->active));
+        next_us = time_min(next_us, membership_next_change_us(&self->active));
     return (uint8_t)time_max(1, (next_us - self->now_us + tick_us - 1) / tick_us);
 }
 
-int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
+int explore_enabled_moves(const struct explore_state *self, struct move out[MOVES_MAX]) {
     const struct elect_config *config = &self->config->elect;
     struct moves moves = { .state = self, .out = out };
     bool late = false, due = false; /* due: something must happen before time passes */
@@ -191,14 +193,14 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
             continue;
 
         add_message_moves(&moves, i);
-        if (self->flight[i].late)
+        if (self->flight[i].is_late)
             late = true;
-        else if (self->flight[i].rest == 0)
+        else if (self->flight[i].ticks_left == 0)
             due = true;
     }
 
     for (uint8_t i = 0; i < config->nodes; i++) {
-        if (self->node[i].life != LIFE_UP)
+        if (self->node[i].status != EXPLORE_NODE_UP)
             continue;
         if (elect_deadline(&self->node[i].elect, config) > local_us(self, i))
             continue;
@@ -206,17 +208,18 @@ int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]) 
         due = true;
     }
 
-    if (config->policy == QUORUM_ACTIVE && active_next_us(&self->active) <= self->now_us) {
-        add(&moves, MOVE_LIST, 0, 0);
+    if (config->policy == QUORUM_ACTIVE &&
+        membership_next_change_us(&self->active) <= self->now_us) {
+        add(&moves, MOVE_UPDATE_MEMBERS, 0, 0);
         due = true;
     }
 
     /* Time that passes while a message is held back counts as a fault, for L1 (recovery). */
     if (!due)
         add(&moves, late ? MOVE_TICK_LATE : MOVE_TICK, ticks_to_pass(self), 0);
-    if (!due || !self->config->between_ticks)
+    if (!due || !self->config->faults_between_ticks)
         add_faults(&moves, due);
-    return due ? order_reduce(self, out, moves.count) : moves.count;
+    return due ? partial_order_reduce(self, out, moves.count) : moves.count;
 }
 
 /* ==== Making a move. */
@@ -242,7 +245,7 @@ static struct event *next_event(const struct move_context *context) {
  * the id of the message that it duplicates, or 0. */
 static void log_send(const struct move_context *context, const struct flight *flight,
                      uint32_t copy_of) {
-    if (!context->log->complete)
+    if (!context->log->logs_all)
         return;
 
     struct event *event = next_event(context);
@@ -254,7 +257,7 @@ static void log_send(const struct move_context *context, const struct flight *fl
 
 /* Logs that a message arrives, if the log is to be complete. */
 static void log_deliver(const struct move_context *context, const struct flight *flight) {
-    if (!context->log->complete)
+    if (!context->log->logs_all)
         return;
     make_event_deliver(next_event(context), context->state->now_us, &flight->message,
                        (struct envelope){ flight->id, flight->to });
@@ -262,13 +265,13 @@ static void log_deliver(const struct move_context *context, const struct flight 
 
 /* Logs that a message is lost, if the log is to be complete. */
 static void log_drop(const struct move_context *context, const struct flight *flight,
-                     enum drop_reason why) {
-    if (!context->log->complete)
+                     enum drop_reason reason) {
+    if (!context->log->logs_all)
         return;
 
     /* The drop is an event of the receiver. */
     make_event_drop(next_event(context), context->state->now_us, &flight->message,
-                    (struct envelope){ flight->id, flight->to }, flight->to, why);
+                    (struct envelope){ flight->id, flight->to }, flight->to, reason);
 }
 
 /* Puts a message in flight at this index.  If there is no space, the state is marked as
@@ -294,26 +297,26 @@ static void remove_flight(struct explore_state *self, int at) {
 /* Drops the messages to `to` that can no longer arrive.  With DROP_DOWN the node has died: that
  * hits all but those held back, and `from` is ignored.  Else the link from `from` was cut. */
 static void drop_flights(const struct move_context *context, uint8_t from, uint8_t to,
-                         enum drop_reason why) {
+                         enum drop_reason reason) {
     for (int i = 0; i < context->state->flight_count; i++) {
         const struct flight *flight = &context->state->flight[i];
         /* For a cut link this includes the messages that are held back. */
-        const bool hit = why == DROP_DOWN ? !flight->late : flight->message.from == from;
+        const bool hit = reason == DROP_DOWN ? !flight->is_late : flight->message.from == from;
         if (flight->to != to || !hit)
             continue;
-        log_drop(context, flight, why);
+        log_drop(context, flight, reason);
         remove_flight(context->state, i--);
     }
 }
 
 /* Delivers an acknowledgement at once if a reduction allows that.  Returns whether it did. */
-static bool take_ack(const struct move_context *context, const struct flight *ack) {
-    if (ack->late || !reduce_ack_at_once(context->state, ack->to, &ack->message))
+static bool try_deliver_ack(const struct move_context *context, const struct flight *ack) {
+    if (ack->is_late || !reduce_ack_is_immediate(context->state, ack->to, &ack->message))
         return false;
     log_deliver(context, ack);
     /* This only ends the wait for that hop.  Unlike a whole step, it serves no timer. */
-    elect_answered(&context->state->node[ack->to].elect, &context->state->config->elect.timers,
-                   &ack->message, local_us(context->state, ack->to));
+    elect_handle_ack(&context->state->node[ack->to].elect, &context->state->config->elect.timers,
+                     &ack->message, local_us(context->state, ack->to));
     return true;
 }
 
@@ -326,23 +329,23 @@ static void send(const struct move_context *context, uint8_t from, uint8_t to,
     const bool ack = message->kind == MESSAGE_ACKNOWLEDGEMENT;
     struct flight flight = { .message = *message,
                              .to = to,
-                             .rest = state->config->ticks.hop,
-                             .late = ack && context->kind == MOVE_DELIVER_LATE_ACK,
+                             .ticks_left = state->config->ticks.hop,
+                             .is_late = ack && context->kind == MOVE_DELIVER_LATE_ACK,
                              .id = ++state->last_id };
     int queued = 0; /* only a paused node's messages pile up */
-    for (int i = 0; state->node[to].life == LIFE_PAUSED && i < state->flight_count; i++)
-        queued += state->flight[i].to == to && !state->flight[i].late;
+    for (int i = 0; state->node[to].status == EXPLORE_NODE_PAUSED && i < state->flight_count; i++)
+        queued += state->flight[i].to == to && !state->flight[i].is_late;
 
     log_send(context, &flight, 0);
     if (set_has(state->blocked[from], to))
         log_drop(context, &flight, DROP_PARTITION);
-    else if (state->node[to].life == LIFE_DOWN)
+    else if (state->node[to].status == EXPLORE_NODE_DOWN)
         log_drop(context, &flight, DROP_DOWN);
     else if (queued >= state->config->channel)
         log_drop(context, &flight, DROP_FULL);
     else if (ack && context->kind == MOVE_DELIVER_LOST_ACK)
         log_drop(context, &flight, DROP_LOSS);
-    else if (!ack || !take_ack(context, &flight))
+    else if (!ack || !try_deliver_ack(context, &flight))
         insert_flight(state, state->flight_count, &flight);
 }
 
@@ -370,7 +373,7 @@ static struct leader_write begin_leader_write(const struct move_context *context
 static void finish_leader_write(const struct move_context *context, struct leader_write write) {
     const bool accepted = fence_accepts(&context->state->fence, write.term);
     make_event_write(next_event(context), context->state->now_us, &write, accepted,
-                     context->state->fence.highest);
+                     context->state->fence.highest_token);
 }
 
 /* Are these two hops or copies of one message?  The votes that it has gathered do not count. */
@@ -379,16 +382,17 @@ static bool is_same_message(const struct message *a, const struct message *b) {
            a->sent_us == b->sent_us;
 }
 
-bool explore_forges(const struct effects *effects, uint8_t node, const struct message *taken,
-                    const struct waiting *waited, int count) {
+bool explore_forges_heartbeat(const struct effects *effects, uint8_t node,
+                              const struct message *received, const struct pending_hop *pending,
+                              int count) {
     for (int i = 0; i < effects->count; i++) {
-        const struct message *sent = &effects->v[i].message;
-        if (effects->v[i].kind != EFFECT_SEND || sent->kind != MESSAGE_HEARTBEAT)
+        const struct message *sent = &effects->items[i].message;
+        if (effects->items[i].kind != EFFECT_SEND || sent->kind != MESSAGE_HEARTBEAT)
             continue;
 
-        bool known = sent->origin == node || (taken != NULL && is_same_message(sent, taken));
+        bool known = sent->origin == node || (received != NULL && is_same_message(sent, received));
         for (int k = 0; k < count && !known; k++)
-            known = is_same_message(sent, &waited[k].message);
+            known = is_same_message(sent, &pending[k].message);
         if (!known)
             return true;
     }
@@ -406,18 +410,20 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
                            .now_us = local_us(state, node),
                            .membership = context->membership };
     struct effects effects;
-    struct waiting waited[WAITING_MAX]; /* a timeout sends these again */
-    const int waiting = kind == INPUT_TIME ? elect->waiting_count : 0;
-    memcpy(waited, elect->waiting, (size_t)waiting * sizeof waited[0]);
+    struct pending_hop pending[PENDING_HOPS_MAX]; /* a timeout sends these again */
+    const int waiting = kind == INPUT_TIME ? elect->pending_hop_count : 0;
+    memcpy(pending, elect->pending_hops, (size_t)waiting * sizeof pending[0]);
     if (message != NULL)
         input.message = *message;
 
     elect_step(elect, &state->config->elect, &input, &effects);
     /* A forged heartbeat is reported as a violation of S6 (known leader). */
-    context->log->forged |= explore_forges(&effects, node, message, waited, waiting);
+    context->log->has_forged_heartbeat |=
+        explore_forges_heartbeat(&effects, node, message, pending, waiting);
 
     bool leased = false;
-    for (const struct effect *effect = effects.v; effect < effects.v + effects.count; effect++) {
+    for (const struct effect *effect = effects.items; effect < effects.items + effects.count;
+         effect++) {
         if (effect->kind == EFFECT_SEND) {
             send(context, node, effect->to, &effect->message);
             continue;
@@ -425,24 +431,25 @@ static void step(const struct move_context *context, uint8_t node, enum input_ki
 
         /* The judges of safety need only these effects.  Storing needs no work here: a kill
          * leaves elect.hard_state as it is. */
-        const bool judged = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
-                            effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
-                            effect->kind == EFFECT_RELEASE;
-        if (effect->kind == EFFECT_PERSIST || !(judged || context->log->complete))
+        const bool checked = effect->kind == EFFECT_ROLE || effect->kind == EFFECT_VOTE ||
+                             effect->kind == EFFECT_LEASE || effect->kind == EFFECT_FOLLOW ||
+                             effect->kind == EFFECT_RELEASE;
+        if (effect->kind == EFFECT_PERSIST || !(checked || context->log->logs_all))
             continue;
 
         /* The event carries the version of the active list, and, for a drop, the message's id.
          * A hop of its own that the node gives up gets the id 0. */
-        const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
-        const bool own = effect->message.from == node; /* a replay finds the ids of these */
+        const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
+        const bool is_own_hop = effect->message.from == node; /* a replay finds the ids of these */
         (void)make_event_effect(next_event(context), state->now_us, effect, node,
-                                &state->node[node].clock, listed ? state->active.version : 0,
-                                (struct envelope){ own ? 0 : context->cause_id, node });
+                                &state->node[node].clock,
+                                uses_active_list ? state->active.version : 0,
+                                (struct envelope){ is_own_hop ? 0 : context->cause_id, node });
         if (effect->kind != EFFECT_LEASE)
             continue;
 
         /* The active list remembers the highest term granted, and lets no other node have it. */
-        active_granted(&state->active, effect->term);
+        membership_record_grant(&state->active, effect->term);
         leased = true;
     }
 
@@ -464,21 +471,21 @@ static void deliver(struct move_context *context, int at) {
  * with none. */
 static void start_node(const struct move_context *context, uint8_t node, bool revived) {
     struct explore_node *self = &context->state->node[node];
-    const struct hard_state blank = { .term = 0, .voted = NODE_NONE };
+    const struct hard_state blank = { .term = 0, .voted_for = NODE_NONE };
     struct effects effects;
     /* Hop numbers go on from the last life, so that an old acknowledgement matches nothing.  The
      * effects are ignored: at most they store what is in self->elect already. */
     elect_start(&self->elect, &context->state->config->elect, node,
-                revived ? self->elect.hard_state : blank, self->elect.hop, self->clock.local_us,
-                &effects);
-    self->life = LIFE_UP;
+                revived ? self->elect.hard_state : blank, self->elect.last_hop,
+                self->clock.local_us, &effects);
+    self->status = EXPLORE_NODE_UP;
 }
 
 /* Makes all the changes to the active list that are due; logs the list at least once. */
-static void update_list(const struct move_context *context) {
+static void update_active_list(const struct move_context *context) {
     struct explore_state *state = context->state;
     bool changed = false;
-    for (; active_advance(&state->active, state->now_us); changed = true)
+    for (; membership_advance(&state->active, state->now_us); changed = true)
         make_event_membership(next_event(context), state->now_us, &state->active);
     if (!changed)
         make_event_membership(next_event(context), state->now_us, &state->active);
@@ -497,53 +504,53 @@ static void apply_node_fault(const struct move_context *context, uint8_t at) {
     };
     struct explore_state *state = context->state;
     struct explore_node *node = &state->node[at];
-    const bool listed = state->config->elect.policy == QUORUM_ACTIVE;
+    const bool uses_active_list = state->config->elect.policy == QUORUM_ACTIVE;
     /* Every fault here ends a held write, except the pause that begins one. */
-    const bool held_write = node->holds_write;
-    node->holds_write = context->kind == MOVE_PAUSE_BEFORE_WRITE;
+    const bool held_write = node->has_pending_write;
+    node->has_pending_write = context->kind == MOVE_PAUSE_BEFORE_WRITE;
 
-    if (context->log->complete) {
+    if (context->log->logs_all) {
         struct command command = command_for(commands[context->kind], set_of(at));
-        command.before_write = node->holds_write;
+        command.before_write = node->has_pending_write;
         make_event_command(next_event(context), state->now_us, &command);
     }
 
     if (context->kind == MOVE_KILL) {
         /* A dead node is kept as a follower that waits for no hop.  The active list queues its
-         * removal, or on a revival its joining; update_list() makes what is due of that. */
-        node->life = LIFE_DOWN;
-        node->elect.waiting_count = 0;
+         * removal, or on a revival its joining; update_active_list() makes what is due of that. */
+        node->status = EXPLORE_NODE_DOWN;
+        node->elect.pending_hop_count = 0;
         node->elect.role = ROLE_FOLLOWER;
         make_event(next_event(context), state->now_us, EVENT_STOP, at);
         drop_flights(context, NODE_NONE, at, DROP_DOWN);
-        if (listed) {
-            active_killed(&state->active, at, state->now_us);
-            update_list(context);
+        if (uses_active_list) {
+            membership_on_kill(&state->active, at, state->now_us);
+            update_active_list(context);
         }
     } else if (context->kind == MOVE_REVIVE) {
         start_node(context, at, true);
         make_event_start(next_event(context), state->now_us, &node->elect, &node->clock,
                          START_REVIVED);
-        if (listed) {
-            active_revived(&state->active, at, state->now_us);
-            update_list(context);
+        if (uses_active_list) {
+            membership_on_revive(&state->active, at, state->now_us);
+            update_active_list(context);
         }
     } else if (context->kind == MOVE_RESIGN) {
         step(context, at, INPUT_RESIGN, NULL);
     } else if (context->kind == MOVE_RESUME) {
-        if (context->log->complete)
+        if (context->log->logs_all)
             make_event(next_event(context), state->now_us, EVENT_RESUME, at);
-        node->life = LIFE_UP;
+        node->status = EXPLORE_NODE_UP;
         /* Write 1 was made when the lease was granted; the one that was held up is write 2. */
         const struct leader_write write = { .node = at, .term = node->write_term, .count = 2 };
         if (held_write)
             finish_leader_write(context, write);
     } else {
         /* What is left are the two kinds of pause. */
-        node->write_term = node->holds_write ? begin_leader_write(context, at, 2).term : 0;
-        if (context->log->complete)
+        node->write_term = node->has_pending_write ? begin_leader_write(context, at, 2).term : 0;
+        if (context->log->logs_all)
             make_event(next_event(context), state->now_us, EVENT_PAUSE, at);
-        node->life = LIFE_PAUSED;
+        node->status = EXPLORE_NODE_PAUSED;
     }
 }
 
@@ -553,7 +560,7 @@ static void apply_link_fault(const struct move_context *context, struct move mov
     struct explore_state *state = context->state;
     const uint8_t nodes = state->config->elect.nodes;
     const struct node_set group = { move.a };
-    if (context->log->complete) {
+    if (context->log->logs_all) {
         struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
 
         if (move.kind == MOVE_CUT) {
@@ -601,14 +608,14 @@ static void pass_time(struct explore_state *self, int ticks) {
 
     for (int i = 0; i < self->flight_count; i++) {
         struct flight *flight = &self->flight[i];
-        flight->rest = flight->rest > ticks ? (uint8_t)(flight->rest - ticks) : 0;
+        flight->ticks_left = flight->ticks_left > ticks ? (uint8_t)(flight->ticks_left - ticks) : 0;
     }
 }
 
 /* Delivers the messages in flight whose arrival need not be a move of its own.  The move may
  * have spent the last fault or ended the wait for an overdue hop; then reductions apply to
  * messages that were sent earlier. */
-static void take_idle_messages(struct move_context *context) {
+static void deliver_reducible_messages(struct move_context *context) {
     struct explore_state *state = context->state;
     context->kind = MOVE_DELIVER; /* only the move itself may lose an acknowledgement */
     /* `safe hops`: ends the waits for acknowledgements that are sure to come in this tick. */
@@ -616,18 +623,18 @@ static void take_idle_messages(struct move_context *context) {
 
     /* `unused messages`: those that their receiver will drop without any effect. */
     for (int i = 0; i < state->flight_count; i++) {
-        if (reduce_is_dead_message(state, &state->flight[i]))
+        if (reduce_is_unused_message(state, &state->flight[i]))
             deliver(context, i--);
     }
 
     /* While a fault may still strike a message on its way, acknowledgements that are in flight stay
      * so. */
-    if (interruptions(state) != 0)
+    if (possible_mid_tick_faults(state) != 0)
         return;
 
     for (int i = 0; i < state->flight_count; i++) {
         const struct flight *flight = &state->flight[i];
-        if (flight->message.kind == MESSAGE_ACKNOWLEDGEMENT && take_ack(context, flight))
+        if (flight->message.kind == MESSAGE_ACKNOWLEDGEMENT && try_deliver_ack(context, flight))
             remove_flight(state, i--);
     }
 }
@@ -640,8 +647,8 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         [MOVE_PAUSE_BEFORE_WRITE] = 1 + BOUND_PAUSES,
         [MOVE_LOSE] = 1 + BOUND_LOSSES,
         [MOVE_DELIVER_LOST_ACK] = 1 + BOUND_LOSSES,
-        [MOVE_DOUBLE] = 1 + BOUND_DUPLICATES,
-        [MOVE_HOLD] = 1 + BOUND_LATE,
+        [MOVE_DUPLICATE] = 1 + BOUND_DUPLICATES,
+        [MOVE_DELAY] = 1 + BOUND_LATE,
         [MOVE_DELIVER_LATE_ACK] = 1 + BOUND_LATE,
         [MOVE_PARTITION] = 1 + BOUND_PARTITIONS,
         [MOVE_CUT] = 1 + BOUND_CUTS,
@@ -651,14 +658,14 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     struct move_context context = { .state = self, .log = log, .kind = (enum move_kind)move.kind };
     /* What nodes are told of the membership; under other policies it is all nodes, for ever. */
     if (config->policy == QUORUM_ACTIVE)
-        context.membership = active_membership(&self->active);
+        context.membership = membership_snapshot(&self->active);
     else
         context.membership = (struct membership){ .members = set_all(config->nodes) };
 
     log->count = 0;
-    log->forged = false;
+    log->has_forged_heartbeat = false;
     if (costs[move.kind] > 0)
-        self->left[costs[move.kind] - 1]--;
+        self->faults_left[costs[move.kind] - 1]--;
 
     switch (move.kind) {
     case MOVE_DELIVER:
@@ -669,21 +676,21 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
     case MOVE_TIMER:
         step(&context, move.a, INPUT_TIME, NULL);
         break;
-    case MOVE_LIST:
-        update_list(&context);
+    case MOVE_UPDATE_MEMBERS:
+        update_active_list(&context);
         break;
     case MOVE_TICK:
     case MOVE_TICK_LATE:
         pass_time(self, move.a);
         break;
-    case MOVE_HOLD:
-        self->flight[move.a].late = true;
+    case MOVE_DELAY:
+        self->flight[move.a].is_late = true;
         break;
     case MOVE_LOSE:
         log_drop(&context, &self->flight[move.a], DROP_LOSS);
         remove_flight(self, move.a);
         break;
-    case MOVE_DOUBLE: {
+    case MOVE_DUPLICATE: {
         /* The copy goes right behind the original, on the same link. */
         struct flight copy = self->flight[move.a];
         copy.id = ++self->last_id;
@@ -701,11 +708,11 @@ void explore_apply(struct explore_state *self, struct move move, struct move_log
         break;
     }
 
-    take_idle_messages(&context);
+    deliver_reducible_messages(&context);
 }
 
-void explore_start(struct explore_state *self, const struct explore_config *config, uint64_t index,
-                   struct move_log *log) {
+void explore_initial_state(struct explore_state *self, const struct explore_config *config,
+                           uint64_t index, struct move_log *log) {
     /* The lowest bits of the index choose fast or slow clocks, and the rest the nodes' local
      * states, as far as the config asks for either. */
     const struct elect_config *elect = &config->elect;
@@ -714,24 +721,24 @@ void explore_start(struct explore_state *self, const struct explore_config *conf
     self->config = config;
     /* No lease has been granted yet, and all faults are left. */
     self->grants.highest_node = NODE_NONE;
-    memcpy(self->left, config->bound, sizeof self->left);
-    active_init(&self->active, elect->nodes, &elect->timers, elect->broken);
+    memcpy(self->faults_left, config->bound, sizeof self->faults_left);
+    membership_init(&self->active, elect->nodes, &elect->timers, elect->broken);
     log->count = 0;
-    log->forged = false;
-    if (log->complete && elect->policy == QUORUM_ACTIVE)
-        update_list(&context);
+    log->has_forged_heartbeat = false;
+    if (log->logs_all && elect->policy == QUORUM_ACTIVE)
+        update_active_list(&context);
 
-    for (uint8_t i = 0; config->drift && i < elect->nodes; i++, index /= 2)
+    for (uint8_t i = 0; config->has_drift && i < elect->nodes; i++, index /= 2)
         self->node[i].clock.ppm = index % 2 != 0 ? DRIFT_PPM : -DRIFT_PPM;
     for (uint8_t i = 0; i < elect->nodes; i++) {
         struct explore_node *node = &self->node[i];
         start_node(&context, i, false);
 
         /* the first tick is empty, so that faults can come before the first election */
-        if (config->between_ticks)
+        if (config->faults_between_ticks)
             node->elect.vote_until_us += config->unit_us;
-        if (config->any)
-            explore_any_state(config, &index, &node->elect);
+        if (config->has_arbitrary_start)
+            explore_set_arbitrary_state(config, &index, &node->elect);
 
         make_event_start(next_event(&context), 0, &node->elect, &node->clock, START_FIRST);
     }
@@ -745,7 +752,7 @@ void explore_copy(struct explore_state *to, const struct explore_state *from) {
     for (int i = 0; i < from->config->elect.nodes; i++) {
         const struct explore_node *node = &from->node[i];
         memcpy(&to->node[i], node,
-               offsetof(struct explore_node, elect.waiting) +
-                   node->elect.waiting_count * sizeof node->elect.waiting[0]);
+               offsetof(struct explore_node, elect.pending_hops) +
+                   node->elect.pending_hop_count * sizeof node->elect.pending_hops[0]);
     }
 }

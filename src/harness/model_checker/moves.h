@@ -13,7 +13,7 @@
 enum move_kind {
     MOVE_DELIVER,
     MOVE_TIMER,
-    MOVE_LIST, /* the active list changes */
+    MOVE_UPDATE_MEMBERS, /* the active list changes */
     MOVE_TICK,
     /* The rest count as faults: L1 (recovery) judges how the ring goes on without them. */
     MOVE_FIRST_FAULT,
@@ -21,8 +21,8 @@ enum move_kind {
     MOVE_DELIVER_LOST_ACK,
     MOVE_DELIVER_LATE_ACK,
     MOVE_LOSE,
-    MOVE_DOUBLE,
-    MOVE_HOLD,
+    MOVE_DUPLICATE,
+    MOVE_DELAY,
     MOVE_KILL,
     MOVE_REVIVE,
     MOVE_PAUSE,
@@ -43,29 +43,30 @@ struct move {
 
 /* What happened during a move. */
 struct move_log {
-    bool complete; /* set by the caller: log every event, not only those that are judged */
-    bool forged;   /* see explore_forges() */
+    bool logs_all; /* set by the caller: log every event, not only those that are judged */
+    bool has_forged_heartbeat; /* see explore_forges_heartbeat() */
     int count;
     struct event event[MOVE_EVENTS_MAX];
 };
 
-/* The start state with this index, below explore_starts(). */
-void explore_start(struct explore_state *self, const struct explore_config *config, uint64_t index,
-                   struct move_log *log);
+/* The start state with this index, below explore_initial_state_count(). */
+void explore_initial_state(struct explore_state *self, const struct explore_config *config,
+                           uint64_t index, struct move_log *log);
 
 /* Copies a state, but only the messages, nodes and waiting hops that are in use. */
 void explore_copy(struct explore_state *to, const struct explore_state *from);
 
 /* Lists the moves of a normalized state, in the same order as for its packed form.  Returns
  * their number. */
-int explore_moves(const struct explore_state *self, struct move out[MOVES_MAX]);
+int explore_enabled_moves(const struct explore_state *self, struct move out[MOVES_MAX]);
 
-/* Makes a move that explore_moves() has listed, and overwrites the log.  reduce_normalize() must
- * follow.  It charges the move to its bound on faults. */
+/* Makes a move that explore_enabled_moves() has listed, and overwrites the log.  reduce_normalize()
+ * must follow.  It charges the move to its bound on faults. */
 void explore_apply(struct explore_state *self, struct move move, struct move_log *log);
 
 /* Does a step forward a heartbeat that is neither the message it took (or NULL) nor one of the
  * `count` that were waiting?  S6 (known leader) is judged by the heartbeats that exist, so none
  * may come from nowhere. */
-bool explore_forges(const struct effects *effects, uint8_t node, const struct message *taken,
-                    const struct waiting *waited, int count);
+bool explore_forges_heartbeat(const struct effects *effects, uint8_t node,
+                              const struct message *received, const struct pending_hop *pending,
+                              int count);

@@ -44,14 +44,14 @@ static bool has_cuts(const struct explore_config *config) {
 }
 
 /* Can a message stay in flight while time passes? */
-static bool has_travel(const struct explore_config *config) {
+static bool has_message_delay(const struct explore_config *config) {
     return config->ticks.hop > 0 || config->bound[BOUND_LATE] > 0;
 }
 
 /* For how long it matters that a heartbeat is overdue.  Rule 4 (a heartbeat returns) tells the
  * last heartbeat by when the next was due, so that time matters for as long as the last can
  * grant a lease. */
-static int64_t heartbeat_memory_us(const struct elect_config *config) {
+static int64_t heartbeat_horizon_us(const struct elect_config *config) {
     return time_max(0, config->timers.lease_us - config->timers.heartbeat_us);
 }
 
@@ -62,13 +62,13 @@ static int64_t heartbeat_memory_us(const struct elect_config *config) {
 struct packer {
     const struct explore_state *state;
     const struct explore_config *config;
-    bool fence_open;          /* a write with a lower fencing token can still come */
+    bool is_fence_relevant;   /* a write with a lower fencing token can still come */
     uint32_t lowest, highest; /* of all terms in the state */
     uint32_t shift;           /* subtracted from every term but 0 */
 };
 
 /* Widens the range of the state's terms to include this one. */
-static void note_term(struct packer *packer, uint32_t term) {
+static void include_term(struct packer *packer, uint32_t term) {
     if (term < packer->lowest)
         packer->lowest = term;
     if (term > packer->highest)
@@ -76,48 +76,49 @@ static void note_term(struct packer *packer, uint32_t term) {
 }
 
 /* Widens the range of terms by those in a message; only heartbeats and releases have any. */
-static void note_message(struct packer *packer, const struct message *message) {
+static void include_message_terms(struct packer *packer, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT && message->kind != MESSAGE_RESIGNATION)
         return;
-    note_term(packer, message->term);
-    if (message->need != 0)
-        note_term(packer, message->need - 1); /* no node has that term yet */
+    include_term(packer, message->term);
+    if (message->needed_term != 0)
+        include_term(packer, message->needed_term - 1); /* no node has that term yet */
 }
 
 /* Finds the lowest and highest term that still matter anywhere in the state, and the shift that
  * makes the lowest one 1.  The fence counts only while a write below it can still come. */
-static void survey_terms(struct packer *packer) {
+static void find_term_range(struct packer *packer) {
     const struct explore_state *state = packer->state;
     const int nodes = packer->config->elect.nodes;
     packer->lowest = UINT32_MAX;
 
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
-        note_term(packer, node->elect.hard_state.term);
-        if (node->holds_write)
-            note_term(packer, node->write_term);
+        include_term(packer, node->elect.hard_state.term);
+        if (node->has_pending_write)
+            include_term(packer, node->write_term);
         if (node->elect.role == ROLE_LEADER)
-            note_term(packer, node->elect.lease_term);
+            include_term(packer, node->elect.lease_term);
     }
 
     /* If a broken rule lets a node return to an old term, any write may still be too low. */
-    packer->fence_open = packer->lowest < state->fence.highest || !terms_only_rise(packer->config);
-    if (packer->fence_open)
-        note_term(packer, state->fence.highest);
+    packer->is_fence_relevant =
+        packer->lowest < state->fence.highest_token || !terms_only_rise(packer->config);
+    if (packer->is_fence_relevant)
+        include_term(packer, state->fence.highest_token);
 
     for (const struct explore_node *node = state->node; node < state->node + nodes; node++) {
-        for (int i = 0; i < node->elect.waiting_count; i++)
-            note_message(packer, &node->elect.waiting[i].message);
+        for (int i = 0; i < node->elect.pending_hop_count; i++)
+            include_message_terms(packer, &node->elect.pending_hops[i].message);
     }
 
     for (int i = 0; i < state->flight_count; i++)
-        note_message(packer, &state->flight[i].message);
+        include_message_terms(packer, &state->flight[i].message);
     for (int i = 0; i < state->grants.count; i++)
-        note_term(packer, state->grants.v[i].term);
+        include_term(packer, state->grants.v[i].term);
     /* The highest grant is kept apart from the list; without a node there is none. */
     if (state->grants.highest_node != NODE_NONE)
-        note_term(packer, state->grants.highest_term);
+        include_term(packer, state->grants.highest_term);
     /* The shift stops at 1, since 0 means "none". */
-    if (reduces(packer->config, REDUCE_TERMS) && packer->lowest > 1)
+    if (has_reduction(packer->config, REDUCE_TERMS) && packer->lowest > 1)
         packer->shift = packer->lowest - 1;
 }
 
@@ -132,7 +133,7 @@ static uint8_t *put(uint8_t *at, unsigned byte) {
 }
 
 /* Writes a time that is left, in units, of which it must be a whole number.  What is over is 0. */
-static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
+static inline uint8_t *put_remaining(uint8_t *at, int64_t left_us) {
     if (left_us <= 0)
         return put(at, 0);
     REQUIRE(left_us <= UINT8_MAX * EXPLORE_UNIT_US);
@@ -144,16 +145,16 @@ static inline uint8_t *put_left(uint8_t *at, int64_t left_us) {
 /* Writes the content of a message: of a release its term, of a pre-vote its votes, and of a
  * heartbeat its votes, its terms and how long it can still grant a lease. */
 static uint8_t *put_content(const struct packer *packer, uint8_t *at, const struct message *message,
-                            struct essence essence) {
+                            struct message_digest digest) {
     if (message->kind == MESSAGE_RESIGNATION)
         return put(at, term_of(packer, message->term));
 
-    at = put(at, essence.votes);
+    at = put(at, digest.votes);
     if (message->kind != MESSAGE_HEARTBEAT)
         return at;
 
-    at = put(at, term_of(packer, message->term) << 4 | term_of(packer, message->need));
-    return put(at, essence.left);
+    at = put(at, term_of(packer, message->term) << 4 | term_of(packer, message->needed_term));
+    return put(at, digest.lease_left);
 }
 
 /* Writes a node: flags, term, vote and its expiry; then, unless it is dead, the timers of its role
@@ -162,19 +163,19 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
                          const struct explore_node *node) {
     const struct elect_config *config = &packer->config->elect;
     const struct elect *elect = &node->elect;
-    /* A node's deadlines are on its own clock.  Unlike LIFE_UP, `up` includes a paused node,
-     * which keeps its timers.  `follows` has no effect once the node is free.  With drift a
+    /* A node's deadlines are on its own clock.  Unlike EXPLORE_NODE_UP, `up` includes a paused
+     * node, which keeps its timers.  `follows` has no effect once the node is free.  With drift a
      * clock is either DRIFT_PPM fast or as much slow, so one bit tells which. */
     const int64_t now_us = node->clock.local_us;
-    const bool up = node->life != LIFE_DOWN, free = elect_free(elect, now_us);
-    const bool has_pre_vote = up && elect->pre_vote_us != TIME_PAST;
-    at = put(at, (unsigned)node->life | (unsigned)elect->role << ROLE_SHIFT |
-                     (up && elect->follows && !free ? FOLLOWS : 0u) |
-                     (node->holds_write ? HOLDS_WRITE : 0u) |
+    const bool up = node->status != EXPLORE_NODE_DOWN, is_free = elect_can_vote(elect, now_us);
+    const bool has_pre_vote = up && elect->last_pre_vote_us != TIME_PAST;
+    at = put(at, (unsigned)node->status | (unsigned)elect->role << ROLE_SHIFT |
+                     (up && elect->is_following && !is_free ? FOLLOWS : 0u) |
+                     (node->has_pending_write ? HOLDS_WRITE : 0u) |
                      (node->clock.ppm > 0 ? FAST_CLOCK : 0u) | (has_pre_vote ? HAS_PRE_VOTE : 0u));
     at = put(at, term_of(packer, elect->hard_state.term) << 4 |
-                     (elect->hard_state.voted & NIBBLE_NONE));
-    at = put_left(at, free ? 0 : elect->vote_until_us - now_us);
+                     (elect->hard_state.voted_for & NIBBLE_NONE));
+    at = put_remaining(at, is_free ? 0 : elect->vote_until_us - now_us);
     if (!up)
         return at;
 
@@ -183,43 +184,44 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
          * interval after the last pre-vote, plus the node's own slot.  If a resignation from
          * another node may end the vote early, the wait must not include the vote: longer_us, by
          * which that outlasts the interval, is taken off. */
-        const bool releases = !free && elect->hard_state.voted != elect->me &&
+        const bool releases = !is_free && elect->hard_state.voted_for != elect->id &&
                               packer->config->bound[BOUND_RESIGNS] > 0;
-        const int64_t longer_us = releases ? elect->vote_until_us - elect->pre_vote_us -
+        const int64_t longer_us = releases ? elect->vote_until_us - elect->last_pre_vote_us -
                                                  config->timers.pre_vote_interval_us
                                            : 0;
-        at = put_left(at, elect_pre_vote_deadline(elect, config) - time_max(0, longer_us) - now_us);
+        at = put_remaining(at, elect_pre_vote_deadline(elect, config) - time_max(0, longer_us) -
+                                   now_us);
     }
 
     /* A ring has at most five nodes, so a set of them leaves the high bit of its byte free.  The
      * count of waiting hops (at most one for each kind and origin) and the backoff take four
      * bits each. */
-    at = put(at, elect->answers.bits | (elect->resigned ? RESIGNED : 0u));
-    if (node->holds_write)
+    at = put(at, elect->collected_votes.bits | (elect->resigned ? RESIGNED : 0u));
+    if (node->has_pending_write)
         at = put(at, term_of(packer, node->write_term));
-    at = put(at, elect->waiting_count | (unsigned)elect->backoff << 4);
+    at = put(at, elect->pending_hop_count | (unsigned)elect->backoff << 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        at = put_left(at, elect->heartbeat_us + heartbeat_memory_us(config) - now_us);
+        at = put_remaining(at, elect->next_heartbeat_us + heartbeat_horizon_us(config) - now_us);
         at = put(at, node->voters.bits);
     }
 
     if (elect->role == ROLE_CANDIDATE) {
-        at = put_left(at, elect->candidate_since_us + config->timers.lease_us - now_us);
+        at = put_remaining(at, elect->candidate_since_us + config->timers.lease_us - now_us);
     } else if (elect->role == ROLE_LEADER) {
-        at = put_left(at, elect->lease_us - now_us);
+        at = put_remaining(at, elect->lease_until_us - now_us);
         at = put(at, term_of(packer, elect->lease_term));
         if (config->policy == QUORUM_ACTIVE)
             at = put(at, node->members.bits);
     }
 
     /* Two bits for the kind of a message and three for each node; a ring has at most five. */
-    for (int i = 0; i < elect->waiting_count; i++) {
-        const struct waiting *hop = &elect->waiting[i];
+    for (int i = 0; i < elect->pending_hop_count; i++) {
+        const struct pending_hop *hop = &elect->pending_hops[i];
         const struct message *message = &hop->message;
         at = put(at, (unsigned)message->kind << 6 | (unsigned)message->origin << 3 | hop->to);
-        at = put_left(at, hop->deadline_us - now_us);
-        at = put_content(packer, at, message, essence_of_message(packer->state, message));
+        at = put_remaining(at, hop->deadline_us - now_us);
+        at = put_content(packer, at, message, reduce_message_digest(packer->state, message));
     }
 
     return at;
@@ -229,31 +231,30 @@ static uint8_t *put_node(const struct packer *packer, uint8_t *at,
  * content unless it is an acknowledgement. */
 static uint8_t *put_flight(const struct packer *packer, uint8_t *at, const struct flight *flight) {
     const struct message *message = &flight->message;
-    const struct essence essence = essence_of_flight(packer->state, flight);
+    const struct message_digest digest = reduce_flight_digest(packer->state, flight);
     /* Two bits of kind and three for each end of the link; then three of origin and five of
      * place. */
     at = put(at, (unsigned)message->kind << 6 | (unsigned)message->from << 3 | flight->to);
-    at = put(at, (unsigned)message->origin << 5 | essence.place);
-    if (has_travel(packer->config))
-        at = put(at, flight->late ? LATE : flight->rest);
+    at = put(at, (unsigned)message->origin << 5 | digest.position);
+    if (has_message_delay(packer->config))
+        at = put(at, flight->is_late ? LATE : flight->ticks_left);
     if (has_slow_hops(packer->config))
-        at = put(at, essence.age);
+        at = put(at, digest.age);
 
-    return message->kind == MESSAGE_ACKNOWLEDGEMENT ? at
-                                                    : put_content(packer, at, message, essence);
+    return message->kind == MESSAGE_ACKNOWLEDGEMENT ? at : put_content(packer, at, message, digest);
 }
 
 size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]) {
     const struct explore_config *config = state->config;
-    struct packer survey = { .state = state, .config = config };
+    struct packer scanned = { .state = state, .config = config };
     REQUIRE(config->unit_us == EXPLORE_UNIT_US);
 
     /* The move that led here needed more flights or grants than a state can hold. */
     if (state->overflow)
         return 0;
 
-    survey_terms(&survey);
-    const struct packer packer = survey;
+    find_term_range(&scanned);
+    const struct packer packer = scanned;
     /* Terms that are further apart than the user's bound (at most 14) are not explored. */
     if (packer.highest - packer.shift > config->term_spread)
         return 0;
@@ -261,22 +262,23 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
     uint8_t *at = put(out, state->flight_count);
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0)
-            at = put(at, state->left[i]);
+            at = put(at, state->faults_left[i]);
     }
 
     for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
         at = put(at, state->blocked[i].bits);
 
     if (config->elect.policy == QUORUM_ACTIVE) {
-        const struct active *active = &state->active;
+        const struct membership_manager *active = &state->active;
         const bool changed = active->changed_us != TIME_PAST;
         at = put(at, active->members.bits);
-        at = put_left(at, changed ? active->changed_us + active->delay_us - state->now_us : 0);
+        at = put_remaining(
+            at, changed ? active->changed_us + active->change_delay_us - state->now_us : 0);
         at = put(at, active->pending_count);
 
         for (int i = 0; i < active->pending_count; i++) {
-            at = put(at, active->pending[i].node | (active->pending[i].join ? JOINS : 0u));
-            at = put_left(at, active->pending[i].ready_us - state->now_us);
+            at = put(at, active->pending[i].node | (active->pending[i].is_join ? JOINS : 0u));
+            at = put_remaining(at, active->pending[i].ready_us - state->now_us);
         }
     }
 
@@ -295,7 +297,7 @@ size_t pack_state(const struct explore_state *state, uint8_t out[PACK_BYTES_MAX]
 
     at =
         put(at, term_of(&packer, grants->highest_term) << 4 | (grants->highest_node & NIBBLE_NONE));
-    at = put(at, packer.fence_open ? term_of(&packer, state->fence.highest) : 0);
+    at = put(at, packer.is_fence_relevant ? term_of(&packer, state->fence.highest_token) : 0);
 
     for (int i = 0; i < config->elect.nodes; i++)
         at = put_node(&packer, at, &state->node[i]);
@@ -318,7 +320,7 @@ static unsigned get(struct unpacker *unpacker) {
     return *unpacker->at++;
 }
 
-/* The time at which what put_left() wrote is over. */
+/* The time at which what put_remaining() wrote is over. */
 static int64_t get_deadline(struct unpacker *unpacker) {
     return unpacker->now_us + (int64_t)get(unpacker) * EXPLORE_UNIT_US;
 }
@@ -341,63 +343,63 @@ static void get_content(struct unpacker *unpacker, struct message *message) {
 
     const unsigned terms = get(unpacker);
     message->term = terms >> 4;
-    message->need = terms & 15;
+    message->needed_term = terms & 15;
     /* What was packed is the time left until a lease's length after its sending. */
     message->sent_us = get_deadline(unpacker) - unpacker->config->elect.timers.lease_us;
 }
 
-/* Reads the node with the number `me`.  Times left become deadlines, and its waiting hops are
+/* Reads the node with the number `node_id`.  Times left become deadlines, and its waiting hops are
  * numbered from 1. */
-static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8_t me) {
+static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8_t node_id) {
     const struct elect_config *config = &unpacker->config->elect;
     struct elect *elect = &node->elect;
     const unsigned flags = get(unpacker), vote = get(unpacker);
     const int64_t vote_until_us = get_deadline(unpacker);
     /* The waiting list comes last in a node.  It is not cleared: only the hops in use are
      * written. */
-    memset(node, 0, offsetof(struct explore_node, elect.waiting));
-    node->life = (enum life)(flags & 3);
-    node->holds_write = (flags & HOLDS_WRITE) != 0;
+    memset(node, 0, offsetof(struct explore_node, elect.pending_hops));
+    node->status = (enum explore_node_status)(flags & 3);
+    node->has_pending_write = (flags & HOLDS_WRITE) != 0;
     node->clock =
         (struct node_clock){ .cluster_us = unpacker->now_us, .local_us = unpacker->now_us };
-    if (unpacker->config->drift)
+    if (unpacker->config->has_drift)
         node->clock.ppm = (flags & FAST_CLOCK) != 0 ? DRIFT_PPM : -DRIFT_PPM;
 
-    elect->me = me;
-    elect->hard_state = (struct hard_state){ .term = vote >> 4, .voted = node_of(vote) };
-    elect->lease_us = TIME_PAST;
+    elect->id = node_id;
+    elect->hard_state = (struct hard_state){ .term = vote >> 4, .voted_for = node_of(vote) };
+    elect->lease_until_us = TIME_PAST;
     elect->candidate_since_us = TIME_PAST;
-    elect->heartbeat_us = TIME_PAST;
-    elect->pre_vote_us = TIME_PAST;
+    elect->next_heartbeat_us = TIME_PAST;
+    elect->last_pre_vote_us = TIME_PAST;
     elect->vote_until_us = TIME_PAST;
     if ((flags & HAS_PRE_VOTE) != 0) { /* just so long ago that it still waits until the deadline */
-        /* elect_pre_vote_deadline() adds a fixed wait to pre_vote_us, as long as vote_until_us is
-         * still TIME_PAST.  So with 0 it returns that wait. */
-        elect->pre_vote_us = 0;
-        elect->pre_vote_us = get_deadline(unpacker) - elect_pre_vote_deadline(elect, config);
+        /* elect_pre_vote_deadline() adds a fixed wait to last_pre_vote_us, as long as vote_until_us
+         * is still TIME_PAST.  So with 0 it returns that wait. */
+        elect->last_pre_vote_us = 0;
+        elect->last_pre_vote_us = get_deadline(unpacker) - elect_pre_vote_deadline(elect, config);
     }
 
     if (vote_until_us > unpacker->now_us)
         elect->vote_until_us = vote_until_us;
-    if (node->life == LIFE_DOWN)
+    if (node->status == EXPLORE_NODE_DOWN)
         return;
 
-    const unsigned answers = get(unpacker);
-    elect->answers.bits = answers & (RESIGNED - 1);
-    elect->resigned = (answers & RESIGNED) != 0;
+    const unsigned responses = get(unpacker);
+    elect->collected_votes.bits = responses & (RESIGNED - 1);
+    elect->resigned = (responses & RESIGNED) != 0;
     elect->role = (enum role)(flags >> ROLE_SHIFT & 3);
-    elect->follows = (flags & FOLLOWS) != 0;
-    if (node->holds_write)
+    elect->is_following = (flags & FOLLOWS) != 0;
+    if (node->has_pending_write)
         node->write_term = get(unpacker);
 
     const unsigned hops = get(unpacker);
-    elect->waiting_count = hops & 15;
+    elect->pending_hop_count = hops & 15;
     /* `hop` is the last hop number used, so new hops get numbers above the waiting ones. */
-    elect->hop = elect->waiting_count;
+    elect->last_hop = elect->pending_hop_count;
     elect->backoff = (uint8_t)(hops >> 4);
 
     if (elect->role != ROLE_FOLLOWER) {
-        elect->heartbeat_us = get_deadline(unpacker) - heartbeat_memory_us(config);
+        elect->next_heartbeat_us = get_deadline(unpacker) - heartbeat_horizon_us(config);
         node->voters.bits = (uint16_t)get(unpacker);
     }
 
@@ -406,20 +408,20 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
     } else if (elect->role == ROLE_LEADER) {
         /* When a leader became a candidate no longer matters, so it was not packed. */
         elect->candidate_since_us = unpacker->now_us;
-        elect->lease_us = get_deadline(unpacker);
+        elect->lease_until_us = get_deadline(unpacker);
         elect->lease_term = get(unpacker);
         if (config->policy == QUORUM_ACTIVE)
             node->members.bits = (uint16_t)get(unpacker);
     }
 
-    for (uint32_t i = 0; i < elect->waiting_count; i++) {
+    for (uint32_t i = 0; i < elect->pending_hop_count; i++) {
         /* The byte has two bits of kind, three of origin and three of receiver. */
-        const unsigned names = get(unpacker);
-        struct waiting *hop = &elect->waiting[i];
-        *hop = (struct waiting){ .to = names & 7, .deadline_us = get_deadline(unpacker) };
-        hop->message.kind = (enum message_kind)(names >> 6);
-        hop->message.from = me;
-        hop->message.origin = names >> 3 & 7;
+        const unsigned packed_ids = get(unpacker);
+        struct pending_hop *hop = &elect->pending_hops[i];
+        *hop = (struct pending_hop){ .to = packed_ids & 7, .deadline_us = get_deadline(unpacker) };
+        hop->message.kind = (enum message_kind)(packed_ids >> 6);
+        hop->message.from = node_id;
+        hop->message.origin = packed_ids >> 3 & 7;
         hop->message.hop = i + 1;
         get_content(unpacker, &hop->message);
     }
@@ -427,19 +429,21 @@ static void get_node(struct unpacker *unpacker, struct explore_node *node, uint8
 
 /* Reads a message in flight, as put_flight() wrote it. */
 static void get_flight(struct unpacker *unpacker, struct flight *flight) {
-    const unsigned ends = get(unpacker), names = get(unpacker);
-    const unsigned rest = has_travel(unpacker->config) ? get(unpacker) : 0;
+    const unsigned packed_link = get(unpacker), packed_ids = get(unpacker);
+    const unsigned ticks_left = has_message_delay(unpacker->config) ? get(unpacker) : 0;
     const int64_t age_us = has_slow_hops(unpacker->config) ? get(unpacker) * EXPLORE_UNIT_US : 0;
     struct message *message = &flight->message;
-    *flight = (struct flight){ .to = ends & 7, .rest = rest & (LATE - 1), .late = rest == LATE };
-    message->kind = (enum message_kind)(ends >> 6);
-    message->from = ends >> 3 & 7;
-    message->origin = (uint8_t)(names >> 5);
-    /* The low five bits are the place, which get_node() has made the hop's number.  tried_us is
+    *flight = (struct flight){ .to = packed_link & 7,
+                               .ticks_left = ticks_left & (LATE - 1),
+                               .is_late = ticks_left == LATE };
+    message->kind = (enum message_kind)(packed_link >> 6);
+    message->from = packed_link >> 3 & 7;
+    message->origin = (uint8_t)(packed_ids >> 5);
+    /* The low five bits are the place, which get_node() has made the hop's number.  hop_sent_us is
      * when the hop was sent. */
-    message->direct = (names & 31) == PLACE_DIRECT;
-    message->hop = message->direct ? 0 : names & 31;
-    message->tried_us = unpacker->now_us - age_us;
+    message->direct = (packed_ids & 31) == POSITION_DIRECT;
+    message->hop = message->direct ? 0 : packed_ids & 31;
+    message->hop_sent_us = unpacker->now_us - age_us;
     if (message->kind != MESSAGE_ACKNOWLEDGEMENT)
         get_content(unpacker, message);
 }
@@ -457,25 +461,26 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
 
     for (int i = 0; i < BOUND_COUNT; i++) {
         if (config->bound[i] > 0)
-            out->left[i] = (uint8_t)get(&unpacker);
+            out->faults_left[i] = (uint8_t)get(&unpacker);
     }
 
     for (int i = 0; has_cuts(config) && i < config->elect.nodes; i++)
         out->blocked[i].bits = (uint16_t)get(&unpacker);
 
-    struct active *active = &out->active;
-    active_init(active, config->elect.nodes, &config->elect.timers, config->elect.broken);
+    struct membership_manager *active = &out->active;
+    membership_init(active, config->elect.nodes, &config->elect.timers, config->elect.broken);
     if (config->elect.policy == QUORUM_ACTIVE) {
         active->members.bits = (uint16_t)get(&unpacker);
         const int64_t held_us = get_deadline(&unpacker);
-        active->changed_us = held_us > unpacker.now_us ? held_us - active->delay_us : TIME_PAST;
+        active->changed_us =
+            held_us > unpacker.now_us ? held_us - active->change_delay_us : TIME_PAST;
         active->pending_count = (uint8_t)get(&unpacker);
 
         for (int i = 0; i < active->pending_count; i++) {
             const unsigned change = get(&unpacker);
-            active->pending[i] = (struct active_change){ .node = change & (JOINS - 1),
-                                                         .join = (change & JOINS) != 0,
-                                                         .ready_us = get_deadline(&unpacker) };
+            active->pending[i] = (struct membership_change){ .node = change & (JOINS - 1),
+                                                             .is_join = (change & JOINS) != 0,
+                                                             .ready_us = get_deadline(&unpacker) };
         }
     }
 
@@ -491,8 +496,8 @@ void unpack_state(const uint8_t *data, size_t bytes, const struct explore_config
     grants->highest_term = highest >> 4;
     grants->highest_node = node_of(highest);
     /* The active list has its own copy of the highest term granted, which is packed only once. */
-    active_granted(active, grants->highest_term);
-    out->fence.highest = get(&unpacker);
+    membership_record_grant(active, grants->highest_term);
+    out->fence.highest_token = get(&unpacker);
 
     for (uint8_t i = 0; i < config->elect.nodes; i++)
         get_node(&unpacker, &out->node[i], i);

@@ -48,95 +48,98 @@
 enum { HEALER = EXPLORE_NODES_MAX, ACTORS };
 #define TERM_RAISED UINT32_MAX /* of a heartbeat that is sent again in some higher term */
 
-struct order_scan {
+struct dependency_scan {
     const struct explore_state *state;
-    bool cuts;                               /* a link may still be cut in this tick */
-    struct node_set contenders;              /* may be granted a lease in this tick */
-    struct node_set full[EXPLORE_NODES_MAX]; /* [to]: whose messages are in flight to it */
+    bool may_cut;               /* a link may still be cut in this tick */
+    struct node_set contenders; /* may be granted a lease in this tick */
+    struct node_set
+        in_flight_from[EXPLORE_NODES_MAX]; /* [to]: whose messages are in flight to it */
 
-    uint8_t source;                /* the node whose messages are being followed */
-    struct node_set needs[ACTORS]; /* [actor]: who must be in any set with it */
-    struct node_set judged_first;  /* whose next step may be judged */
-    struct node_set judged_later;  /* who may cause such a step of any node */
+    uint8_t source;                     /* the node whose messages are being followed */
+    struct node_set depends_on[ACTORS]; /* [actor]: who must be in any set with it */
+    struct node_set visible_first;      /* whose next step may be judged */
+    struct node_set visible_later;      /* who may cause such a step of any node */
 };
 
-/* In all that follows, `first` says that it may happen in the very next step of the source. */
+/* In all that follows, `is_first` says that it may happen in the very next step of the source. */
 
 /* Records that the source may cause a step that the judges see. */
-static void note_judged(struct order_scan *self, bool first) {
-    self->judged_later = set_with(self->judged_later, self->source);
-    if (first)
-        self->judged_first = set_with(self->judged_first, self->source);
+static void mark_visible(struct dependency_scan *self, bool is_first) {
+    self->visible_later = set_with(self->visible_later, self->source);
+    if (is_first)
+        self->visible_first = set_with(self->visible_first, self->source);
 }
 
 /* Records which actors depend on each other because the source may cause a message on this link.
  * matters: the receiver may notice whether this message comes before another. */
-static void note_message(struct order_scan *self, uint8_t from, uint8_t to, bool matters,
-                         bool first) {
-    const bool full = set_has(self->full[to], from), up = self->state->node[to].life == LIFE_UP;
-    struct node_set *mine = &self->needs[self->source];
+static void add_link_dependencies(struct dependency_scan *self, uint8_t from, uint8_t to,
+                                  bool is_order_dependent, bool is_first) {
+    const bool full = set_has(self->in_flight_from[to], from),
+               up = self->state->node[to].status == EXPLORE_NODE_UP;
+    struct node_set *source_dependencies = &self->depends_on[self->source];
     /* The receiver needs the source if this could be the next message that it takes from the
      * link, or if it is not up: then its revival or resumption decides the message's fate. */
-    if (!up || (matters && !full))
-        self->needs[to] = set_with(self->needs[to], self->source);
+    if (!up || (is_order_dependent && !full))
+        self->depends_on[to] = set_with(self->depends_on[to], self->source);
     /* In its first step the source needs the receiver for that reason, too, or if the link may
      * be cut, which is then a move of the receiver (see actor_of()). */
-    if (first && (!up || (full && self->cuts)))
-        *mine = set_with(*mine, to);
+    if (is_first && (!up || (full && self->may_cut)))
+        *source_dependencies = set_with(*source_dependencies, to);
     /* On a cut link, the healer decides whether the message is lost. */
-    if (!set_has(self->state->blocked[from], to) || self->state->config->between_ticks)
+    if (!set_has(self->state->blocked[from], to) || self->state->config->faults_between_ticks)
         return;
 
-    self->needs[HEALER] = set_with(self->needs[HEALER], self->source);
-    if (first)
-        *mine = set_with(*mine, HEALER);
+    self->depends_on[HEALER] = set_with(self->depends_on[HEALER], self->source);
+    if (is_first)
+        *source_dependencies = set_with(*source_dependencies, HEALER);
 }
 
-static void take(struct order_scan *self, struct message message, uint8_t at, bool first);
+static void follow_receive(struct dependency_scan *self, struct message message, uint8_t at,
+                           bool is_first);
 
 /* Follows a message over one hop, with its acknowledgement, and on from there unless the
  * receiver will drop it.  If links change only between ticks, a cut one ends it. */
-static void send(struct order_scan *self, struct message message, uint8_t from, uint8_t to,
-                 bool first) {
-    if (self->state->config->between_ticks && set_has(self->state->blocked[from], to))
+static void follow_send(struct dependency_scan *self, struct message message, uint8_t from,
+                        uint8_t to, bool is_first) {
+    if (self->state->config->faults_between_ticks && set_has(self->state->blocked[from], to))
         return;
 
-    const bool ends = reduce_message_ends(self->state, &message, to);
+    const bool ends = reduce_message_is_ignored(self->state, &message, to);
     /* A message to itself uses no link, and is taken in the same step.  On a link, its place in
      * the order matters unless it is both dropped and, being direct, not acknowledged. */
     if (from != to)
-        note_message(self, from, to, !ends || !message.direct, first);
+        add_link_dependencies(self, from, to, !ends || !message.direct, is_first);
 
-    /* The acknowledgement goes back in a later step, so it is never `first`.  Whether it matters
-     * is decided in survey(), once its hop is in flight. */
+    /* The acknowledgement goes back in a later step, so it is never `is_first`.  Whether it matters
+     * is decided in compute_dependencies(), once its hop is in flight. */
     if (from != to && !message.direct)
-        note_message(self, to, from, false, false);
+        add_link_dependencies(self, to, from, false, false);
 
     if (!ends)
-        take(self, message, to, first && from == to);
+        follow_receive(self, message, to, is_first && from == to);
 }
 
 /* Follows a message that a node sends of its own: round the ring, directly, or both.  A direct
  * heartbeat goes to all nodes, a direct pre-vote only to those from the sender on, which are the
  * worse candidates. */
-static void originate(struct order_scan *self, struct message message, bool ring, bool direct,
-                      bool first) {
+static void follow_originate(struct dependency_scan *self, struct message message, bool ring,
+                             bool direct, bool is_first) {
     const struct explore_config *config = self->state->config;
     const uint8_t at = message.origin;
     const bool is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
     /* Unless the config is intact, sending or taking any heartbeat may begin or end a lease or a
      * vote, so each such step counts as judged. */
-    if (is_heartbeat && !config->intact)
-        note_judged(self, first);
+    if (is_heartbeat && !config->is_safe_config)
+        mark_visible(self, is_first);
     if (ring)
-        send(self, message, at, config->elect.next[at], first);
+        follow_send(self, message, at, config->elect.next[at], is_first);
 
     message.direct = true;
     for (uint8_t to = is_heartbeat ? 0 : at; direct && to < config->elect.nodes; to++) {
         /* A pre-vote to itself is left out only where the node's own answer cannot be a quorum,
          * and so causes nothing. */
-        if (to != at || is_heartbeat || !config->intact || !has_fixed_quorum(config))
-            send(self, message, at, to, first);
+        if (to != at || is_heartbeat || !config->is_safe_config || !has_fixed_quorum(config))
+            follow_send(self, message, at, to, is_first);
     }
 }
 
@@ -147,13 +150,13 @@ static struct message heartbeat(uint8_t origin, uint32_t term) {
 /* May a heartbeat that has returned be sent again at once, in a higher term (rule 4)?  That
  * happens if a voter has asked for one, or under `quorum active` if another node has been
  * granted this term or may be in this tick. */
-static bool may_raise_term(const struct order_scan *self, const struct message *message) {
+static bool may_raise_term(const struct dependency_scan *self, const struct message *message) {
     const struct explore_state *state = self->state;
-    const uint32_t granted = state->active.granted;
+    const uint32_t granted = state->active.granted_term;
     if (message->term == TERM_RAISED)
         return false; /* that one goes everywhere already */
     /* Unless the config is intact nothing is predicted: true is always the safe answer. */
-    if (message->need > message->term || !state->config->intact)
+    if (message->needed_term > message->term || !state->config->is_safe_config)
         return true;
     if (state->config->elect.policy != QUORUM_ACTIVE)
         return false;
@@ -164,37 +167,40 @@ static bool may_raise_term(const struct order_scan *self, const struct message *
 
 /* Follows what the node `at` may do with a message that does not simply end there: pass it on,
  * or, if it is the origin, send heartbeats. */
-static void take(struct order_scan *self, struct message message, uint8_t at, bool first) {
+static void follow_receive(struct dependency_scan *self, struct message message, uint8_t at,
+                           bool is_first) {
     const struct explore_config *config = self->state->config;
     const struct hard_state hard_state = self->state->node[at].elect.hard_state;
     const bool returned = message.origin == at, is_heartbeat = message.kind == MESSAGE_HEARTBEAT;
     /* A heartbeat that returns may grant a lease.  Unless the config is intact, any vote is
      * judged. */
-    if (is_heartbeat && (returned || !config->intact))
-        note_judged(self, first);
+    if (is_heartbeat && (returned || !config->is_safe_config))
+        mark_visible(self, is_first);
 
     if (!returned) {
         /* A free node that cannot vote in this term asks for a higher one.  A direct message is
          * answered to its origin; any other goes on round the ring. */
-        const bool refuses = message.term < hard_state.term || (message.term == hard_state.term &&
-                                                                message.origin != hard_state.voted);
-        if (is_heartbeat && refuses && !reduce_stays_bound(self->state, at) &&
-            message.need <= hard_state.term)
-            message.need = hard_state.term + 1;
-        send(self, message, at, message.direct ? message.origin : config->elect.next[at], first);
+        const bool rejects =
+            message.term < hard_state.term ||
+            (message.term == hard_state.term && message.origin != hard_state.voted_for);
+        if (is_heartbeat && rejects && !reduce_stays_bound(self->state, at) &&
+            message.needed_term <= hard_state.term)
+            message.needed_term = hard_state.term + 1;
+        follow_send(self, message, at, message.direct ? message.origin : config->elect.next[at],
+                    is_first);
     } else if (!is_heartbeat) {
         /* Its pre-vote is back, so it sends heartbeats (rule 5): directly if the pre-vote went so,
          * and round the ring if it did not, or if all may have answered. */
         const bool ring = !message.direct || config->elect.nodes == 2 || !has_fixed_quorum(config);
-        originate(self, heartbeat(at, hard_state.term + 1), ring, message.direct, first);
+        follow_originate(self, heartbeat(at, hard_state.term + 1), ring, message.direct, is_first);
     } else if (may_raise_term(self, &message)) {
-        originate(self, heartbeat(at, TERM_RAISED), true, true, first);
+        follow_originate(self, heartbeat(at, TERM_RAISED), true, true, is_first);
     }
 }
 
 /* Follows the messages that the source sends because its time has come, or once it is revived:
  * hops that have timed out, heartbeats and pre-votes. */
-static void survey_timers(struct order_scan *self) {
+static void follow_timers(struct dependency_scan *self) {
     const uint8_t at = self->source;
     const struct explore_config *config = self->state->config;
     const struct explore_node *node = &self->state->node[at];
@@ -203,28 +209,29 @@ static void survey_timers(struct order_scan *self) {
     const struct message pre_vote = { .kind = MESSAGE_PRE_VOTE, .origin = at };
     /* retry: it has sent a pre-vote, or given way to one, since it last voted.  Then its next
      * pre-vote goes directly, not round the ring. */
-    const bool up = node->life == LIFE_UP, retry = elect->pre_vote_us != TIME_PAST;
+    const bool up = node->status == EXPLORE_NODE_UP, retry = elect->last_pre_vote_us != TIME_PAST;
 
     /* A node that is not up acts in this tick only if it can be revived or resumed within it.
-     * That move comes before its messages, which is why `up` is passed as `first` below. */
-    if (!up && config->between_ticks)
+     * That move comes before its messages, which is why `up` is passed as `is_first` below. */
+    if (!up && config->faults_between_ticks)
         return;
-    if (!up && !config->intact)
-        note_judged(self, true);
+    if (!up && !config->is_safe_config)
+        mark_visible(self, true);
 
     /* Once revived, a node that has ever voted waits for a while, unless a rule is broken. */
-    if (node->life == LIFE_DOWN) {
-        originate(self, pre_vote, elect->hard_state.voted == NODE_NONE || !config->intact, false,
-                  up);
+    if (node->status == EXPLORE_NODE_DOWN) {
+        follow_originate(self, pre_vote,
+                         elect->hard_state.voted_for == NODE_NONE || !config->is_safe_config, false,
+                         up);
         return;
     }
 
     /* A hop that has timed out is sent again to the node after its silent receiver, unless that
      * receiver was the message's origin. */
-    for (const struct waiting *hop = elect->waiting; hop < elect->waiting + elect->waiting_count;
-         hop++) {
+    for (const struct pending_hop *hop = elect->pending_hops;
+         hop < elect->pending_hops + elect->pending_hop_count; hop++) {
         if (hop->deadline_us <= now_us && hop->to != hop->message.origin)
-            send(self, hop->message, at, config->elect.next[hop->to], up);
+            follow_send(self, hop->message, at, config->elect.next[hop->to], up);
     }
 
     /* The timer of its role: for a heartbeat, for stepping down, or for a pre-vote. */
@@ -234,30 +241,32 @@ static void survey_timers(struct order_scan *self) {
     /* A candidate or leader sends a heartbeat round the ring, and directly too while it has
      * `answers`.  A node whose vote has ended may send a pre-vote as well. */
     if (elect->role != ROLE_FOLLOWER)
-        originate(self, heartbeat(at, elect->hard_state.term), true, !set_is_empty(elect->answers),
-                  up);
-    if (elect_free(elect, now_us))
-        originate(self, pre_vote, !retry || !config->intact, retry, up);
+        follow_originate(self, heartbeat(at, elect->hard_state.term), true,
+                         !set_is_empty(elect->collected_votes), up);
+    if (elect_can_vote(elect, now_us))
+        follow_originate(self, pre_vote, !retry || !config->is_safe_config, retry, up);
 }
 
 /* Computes self->needs: follows all that timers and messages in flight may cause in this tick,
  * and then takes the transitive closure of the dependencies. */
-static void survey(struct order_scan *self) {
+static void compute_dependencies(struct dependency_scan *self) {
     const struct explore_state *state = self->state;
     const struct flight *begin = state->flight, *end = begin + state->flight_count;
     const uint8_t nodes = state->config->elect.nodes;
     for (const struct flight *flight = begin; flight < end; flight++)
-        self->full[flight->to] = set_with(self->full[flight->to], flight->message.from);
+        self->in_flight_from[flight->to] =
+            set_with(self->in_flight_from[flight->to], flight->message.from);
 
     /* A contender is a candidate or leader, or a follower whose pre-vote may still succeed. */
     for (uint8_t i = 0; i < nodes && state->config->elect.policy == QUORUM_ACTIVE; i++) {
-        const struct message own = { .kind = MESSAGE_PRE_VOTE, .origin = i };
-        if (state->node[i].elect.role != ROLE_FOLLOWER || !reduce_message_ends(state, &own, i))
+        const struct message own_pre_vote = { .kind = MESSAGE_PRE_VOTE, .origin = i };
+        if (state->node[i].elect.role != ROLE_FOLLOWER ||
+            !reduce_message_is_ignored(state, &own_pre_vote, i))
             self->contenders = set_with(self->contenders, i);
     }
 
     for (self->source = 0; self->source < nodes; self->source++)
-        survey_timers(self);
+        follow_timers(self);
     for (const struct flight *flight = begin; flight < end; flight++) {
         const struct message *message = &flight->message;
         const uint8_t from = message->from, at = flight->to;
@@ -266,26 +275,27 @@ static void survey(struct order_scan *self) {
          * paused for the whole tick. */
         if (message->kind == MESSAGE_ACKNOWLEDGEMENT)
             continue;
-        if (state->node[at].life != LIFE_UP && state->config->between_ticks)
+        if (state->node[at].status != EXPLORE_NODE_UP && state->config->faults_between_ticks)
             continue;
 
         /* Only the first message of a link can be taken in the receiver's next step.  Its
          * acknowledgement matters to the sender unless that may take it at once. */
         const bool behind =
             flight > begin && flight[-1].to == at && flight[-1].message.from == from;
-        const bool first = state->node[at].life == LIFE_UP && !behind;
+        const bool is_first = state->node[at].status == EXPLORE_NODE_UP && !behind;
         if (!message->direct)
-            note_message(self, at, from, !reduce_ack_at_once(state, from, message), first);
-        if (!reduce_message_ends(state, message, at))
-            take(self, *message, at, first);
+            add_link_dependencies(self, at, from, !reduce_ack_is_immediate(state, from, message),
+                                  is_first);
+        if (!reduce_message_is_ignored(state, message, at))
+            follow_receive(self, *message, at, is_first);
     }
 
     /* Each actor needs itself, and steps that are judged keep their order. */
-    struct node_set *needs = self->needs;
+    struct node_set *needs = self->depends_on;
     for (uint8_t i = 0; i < ACTORS; i++) {
         needs[i] = set_with(needs[i], i);
-        if (set_has(self->judged_first, i))
-            needs[i] = set_or(needs[i], self->judged_later);
+        if (set_has(self->visible_first, i))
+            needs[i] = set_union(needs[i], self->visible_later);
     }
 
     /* The transitive closure, by Warshall's algorithm: an actor needs all that those need whom
@@ -293,39 +303,40 @@ static void survey(struct order_scan *self) {
     for (uint8_t via = 0; via < ACTORS; via++) {
         for (uint8_t i = 0; i < ACTORS; i++) {
             if (set_has(needs[i], via))
-                needs[i] = set_or(needs[i], needs[via]);
+                needs[i] = set_union(needs[i], needs[via]);
         }
     }
 }
 
 /* Is the rest of this tick as the survey assumes?  Hops must take no time, and of faults only
  * losses, duplicates and one last cut may remain. */
-static bool can_survey(const struct explore_state *self) {
+static bool can_predict_tick(const struct explore_state *self) {
     const struct elect_config *config = &self->config->elect;
-    unsigned unforeseen = interruptions(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
+    unsigned unmodelled =
+        possible_mid_tick_faults(self) & ~(1u << BOUND_LOSSES | 1u << BOUND_DUPLICATES);
     /* If no link is cut and one cut is left, no healing can come before that cut. */
     if (has_one_cut_left(self))
-        unforeseen &= ~(1u << BOUND_CUTS);
-    if (unforeseen != 0 || self->config->ticks.hop > 0)
+        unmodelled &= ~(1u << BOUND_CUTS);
+    if (unmodelled != 0 || self->config->ticks.hop > 0)
         return false;
 
     /* a node might become free to send a pre-vote in any step */
-    if (reduce_release_may_come(self) || rule_broken(config->broken, RULE_VOTE_TIMEOUT))
+    if (reduce_may_release_vote(self) || rule_is_broken(config->broken, RULE_VOTE_TIMEOUT))
         return false;
     /* A late message may arrive at any time. */
-    if (self->flight_count > 0 && self->flight[self->flight_count - 1].late)
+    if (self->flight_count > 0 && self->flight[self->flight_count - 1].is_late)
         return false;
     if (config->policy != QUORUM_ACTIVE)
         return true;
 
     /* Every step reads the active list, so it must not change in this tick: no node is dead,
-     * whose revival could change it, and no queued change is due (active_next_us()). */
+     * whose revival could change it, and no queued change is due (membership_next_change_us()). */
     for (int i = 0; i < config->nodes; i++) {
-        if (self->node[i].life == LIFE_DOWN)
+        if (self->node[i].status == EXPLORE_NODE_DOWN)
             return false;
     }
 
-    return active_next_us(&self->active) > self->now_us;
+    return membership_next_change_us(&self->active) > self->now_us;
 }
 
 /* The actor that a move belongs to.  A message is its receiver's, and so is a cut that loses
@@ -341,9 +352,9 @@ static uint8_t actor_of(const struct explore_state *state, struct move move) {
     return of_node ? move.a : state->flight[move.a].to;
 }
 
-int order_reduce(const struct explore_state *state, struct move *moves, int count) {
+int partial_order_reduce(const struct explore_state *state, struct move *moves, int count) {
     /* Of the sets of actors that may go first, take the one with the fewest moves. */
-    if (count < 2 || !reduces(state->config, REDUCE_ORDER) || !can_survey(state))
+    if (count < 2 || !has_reduction(state->config, REDUCE_ORDER) || !can_predict_tick(state))
         return count;
 
     uint8_t actor[MOVES_MAX];
@@ -356,9 +367,10 @@ int order_reduce(const struct explore_state *state, struct move *moves, int coun
     if (set_count(actors) == 1)
         return count;
 
-    struct order_scan self = { .state = state,
-                               .cuts = (interruptions(state) >> BOUND_CUTS & 1) != 0 };
-    survey(&self);
+    struct dependency_scan self = { .state = state,
+                                    .may_cut =
+                                        (possible_mid_tick_faults(state) >> BOUND_CUTS & 1) != 0 };
+    compute_dependencies(&self);
 
     /* `actors` now becomes the chosen set.  It stays all of them unless a set has fewer moves. */
     int fewest = count, kept = 0;
@@ -369,12 +381,12 @@ int order_reduce(const struct explore_state *state, struct move *moves, int coun
 
         int size = 0;
         for (int k = 0; k < count; k++)
-            size += set_has(self.needs[actor[i]], actor[k]);
+            size += set_has(self.depends_on[actor[i]], actor[k]);
         if (size >= fewest)
             continue;
 
         fewest = size;
-        actors = self.needs[actor[i]];
+        actors = self.depends_on[actor[i]];
     }
 
     for (int i = 0; i < count; i++) {

@@ -7,4 +7,4 @@
 /* `order of steps`: keeps only the moves that go first, in their order, at the front of `moves`.
  * Returns how many there are: all `count` if the reduction is switched off or does not apply.
  * Requires that something must happen before time passes. */
-int order_reduce(const struct explore_state *state, struct move *moves, int count);
+int partial_order_reduce(const struct explore_state *state, struct move *moves, int count);

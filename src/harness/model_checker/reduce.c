@@ -47,8 +47,8 @@ static uint8_t hop_sender(const struct flight *flight) {
 /* The index of a hop in the node's waiting list, or -1. */
 static int find_hop(const struct explore_state *self, uint8_t node, uint32_t hop) {
     const struct elect *elect = &self->node[node].elect; /* a dead node has an empty list */
-    for (int i = 0; i < elect->waiting_count; i++) {
-        if (elect->waiting[i].message.hop == hop)
+    for (int i = 0; i < elect->pending_hop_count; i++) {
+        if (elect->pending_hops[i].message.hop == hop)
             return i;
     }
     return -1;
@@ -57,15 +57,15 @@ static int find_hop(const struct explore_state *self, uint8_t node, uint32_t hop
 /* Has any hop that the node waits for reached its timeout? */
 static bool hop_is_overdue(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
-    for (int i = 0; i < elect->waiting_count; i++) {
-        if (elect->waiting[i].deadline_us <= local_us(self, node))
+    for (int i = 0; i < elect->pending_hop_count; i++) {
+        if (elect->pending_hops[i].deadline_us <= local_us(self, node))
             return true;
     }
     return false;
 }
 
-bool reduce_release_may_come(const struct explore_state *self) {
-    if (self->left[BOUND_RESIGNS] != 0)
+bool reduce_may_release_vote(const struct explore_state *self) {
+    if (self->faults_left[BOUND_RESIGNS] != 0)
         return true;
     if (self->config->bound[BOUND_RESIGNS] == 0)
         return false;
@@ -77,8 +77,8 @@ bool reduce_release_may_come(const struct explore_state *self) {
 
     for (int i = 0; i < self->config->elect.nodes; i++) {
         const struct elect *elect = &self->node[i].elect;
-        for (int k = 0; k < elect->waiting_count; k++) {
-            if (elect->waiting[k].message.kind == MESSAGE_RESIGNATION)
+        for (int k = 0; k < elect->pending_hop_count; k++) {
+            if (elect->pending_hops[k].message.kind == MESSAGE_RESIGNATION)
                 return true;
         }
     }
@@ -94,7 +94,7 @@ static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
     const int64_t now_us = local_us(self, node);
     /* With a backoff, a timely acknowledgement would also reset that, which is a further effect. */
-    if (self->node[node].life != LIFE_UP || elect->backoff > 0)
+    if (self->node[node].status != EXPLORE_NODE_UP || elect->backoff > 0)
         return false;
 
     /* Taking it is a step, in which the timer of its role (stepping down, a heartbeat, a pre-vote)
@@ -107,7 +107,7 @@ static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
         const struct message *message = &self->flight[i].message;
         if (hop_sender(&self->flight[i]) != node || message->direct)
             continue;
-        if (message->tried_us < now_us - config->timers.hop_timeout_us)
+        if (message->hop_sent_us < now_us - config->timers.hop_timeout_us)
             return false;
     }
 
@@ -117,8 +117,8 @@ static bool is_ready_for_ack(const struct explore_state *self, uint8_t node) {
 bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
                           const struct message *hop) {
     const struct explore_config *config = self->config;
-    const unsigned faults = interruptions(self);
-    if (!reduces(config, REDUCE_ACKS))
+    const unsigned faults = possible_mid_tick_faults(self);
+    if (!has_reduction(config, REDUCE_ACKS))
         return false;
     if ((faults & (1u << BOUND_PAUSES | 1u << BOUND_PARTITIONS)) != 0)
         return false;
@@ -127,7 +127,7 @@ bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
     if (at < 0 || !is_ready_for_ack(self, node))
         return false;
 
-    const struct waiting *wait = &self->node[node].elect.waiting[at];
+    const struct pending_hop *wait = &self->node[node].elect.pending_hops[at];
     /* A cut may be left only if it is the last, no link is cut yet, and the link back is empty. */
     if ((faults & 1u << BOUND_CUTS) != 0 &&
         (config->ticks.hop > 0 || !has_one_cut_left(self) || has_flight(self, wait->to, node)))
@@ -139,34 +139,35 @@ bool reduce_ack_ends_wait(const struct explore_state *self, uint8_t node,
 }
 
 /* Could a message take time?  Then something may be due, or its receiver frozen, when it comes. */
-static bool may_take_time(const struct explore_state *self) {
+static bool may_be_delayed(const struct explore_state *self) {
     return self->config->ticks.hop > 0 ||
-           (interruptions(self) & (1u << BOUND_LATE | 1u << BOUND_PAUSES)) != 0;
+           (possible_mid_tick_faults(self) & (1u << BOUND_LATE | 1u << BOUND_PAUSES)) != 0;
 }
 
-bool reduce_ack_at_once(const struct explore_state *self, uint8_t node, const struct message *hop) {
+bool reduce_ack_is_immediate(const struct explore_state *self, uint8_t node,
+                             const struct message *hop) {
     if (reduce_ack_ends_wait(self, node, hop))
         return true;
     /* Timely: within the timeout, so that it cannot raise the node's backoff. */
-    return reduces(self->config, REDUCE_UNUSED_ACKS) && !may_take_time(self) &&
-           local_us(self, node) - hop->tried_us <= self->config->elect.timers.hop_timeout_us &&
+    return has_reduction(self->config, REDUCE_UNUSED_ACKS) && !may_be_delayed(self) &&
+           local_us(self, node) - hop->hop_sent_us <= self->config->elect.timers.hop_timeout_us &&
            find_hop(self, node, hop->hop) < 0 && is_ready_for_ack(self, node);
 }
 
 bool reduce_stays_bound(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
     const int64_t now_us = local_us(self, node);
-    if (self->node[node].life != LIFE_UP || elect_free(elect, now_us))
+    if (self->node[node].status != EXPLORE_NODE_UP || elect_can_vote(elect, now_us))
         return false;
     return elect->role == ROLE_FOLLOWER ||
            elect_role_deadline(elect, &self->config->elect) > now_us;
 }
 
-bool reduce_message_ends(const struct explore_state *self, const struct message *message,
-                         uint8_t node) {
+bool reduce_message_is_ignored(const struct explore_state *self, const struct message *message,
+                               uint8_t node) {
     const struct elect_config *config = &self->config->elect;
     const struct elect *elect = &self->node[node].elect;
-    if (self->node[node].life != LIFE_UP || config->broken.bits != 0)
+    if (self->node[node].status != EXPLORE_NODE_UP || config->broken.bits != 0)
         return false;
 
     /* any step would serve a timer that is due */
@@ -182,38 +183,38 @@ bool reduce_message_ends(const struct explore_state *self, const struct message 
     if (message->kind == MESSAGE_PRE_VOTE) {
         /* A node that has resigned lets worse candidates pass. */
         const bool worse = message->origin > node && !elect->resigned;
-        return bound || worse || (returned && set_is_empty(elect->answers));
+        return bound || worse || (returned && set_is_empty(elect->collected_votes));
     }
 
     /* Another's heartbeat is passed on round the ring; a direct one gets no answer from a node
      * that cannot vote for it. */
     if (!returned)
-        return message->direct && bound && (elect->hard_state.voted != message->origin || old);
+        return message->direct && bound && (elect->hard_state.voted_for != message->origin || old);
 
     /* Its own heartbeat is useless once it has stepped down or left that term, unless it asks
      * for a higher term. */
     return (follower && bound) ||
-           (message->need <= term && (old || (follower && message->term == term)));
+           (message->needed_term <= term && (old || (follower && message->term == term)));
 }
 
-bool reduce_is_dead_message(const struct explore_state *self, const struct flight *flight) {
+bool reduce_is_unused_message(const struct explore_state *self, const struct flight *flight) {
     const struct message *message = &flight->message;
-    if (message->kind == MESSAGE_ACKNOWLEDGEMENT || flight->late)
+    if (message->kind == MESSAGE_ACKNOWLEDGEMENT || flight->is_late)
         return false;
-    if (!reduces(self->config, REDUCE_UNUSED_MESSAGES) || may_take_time(self))
+    if (!has_reduction(self->config, REDUCE_UNUSED_MESSAGES) || may_be_delayed(self))
         return false;
-    if (reduce_release_may_come(self) || !reduce_message_ends(self, message, flight->to))
+    if (reduce_may_release_vote(self) || !reduce_message_is_ignored(self, message, flight->to))
         return false;
 
     /* If it is acknowledged, its sender must take that at once and not be killed before. */
-    return message->direct ||
-           (interruptions(self) == 0 && !set_has(self->blocked[flight->to], message->from) &&
-            reduce_ack_at_once(self, message->from, message));
+    return message->direct || (possible_mid_tick_faults(self) == 0 &&
+                               !set_has(self->blocked[flight->to], message->from) &&
+                               reduce_ack_is_immediate(self, message->from, message));
 }
 
 /* Without a further fault, is a hop acknowledged within its tick? */
 static bool is_reliable(const struct explore_state *self, uint8_t from, uint8_t to) {
-    return self->node[to].life == LIFE_UP && !set_has(self->blocked[from], to) &&
+    return self->node[to].status == EXPLORE_NODE_UP && !set_has(self->blocked[from], to) &&
            !set_has(self->blocked[to], from);
 }
 
@@ -224,10 +225,10 @@ static bool has_safe_hops(const struct explore_state *self, uint8_t node) {
     const struct elect *elect = &self->node[node].elect;
     bool safe = is_reliable(self, node, next[node]);
 
-    for (int i = 0; i < elect->waiting_count && safe; i++) {
+    for (int i = 0; i < elect->pending_hop_count && safe; i++) {
         /* After giving up a hop the node tries the next one round the ring.  If that is itself,
          * no link is used. */
-        const uint8_t to = next[elect->waiting[i].to];
+        const uint8_t to = next[elect->pending_hops[i].to];
         safe = to == node || is_reliable(self, node, to);
     }
 
@@ -236,9 +237,9 @@ static bool has_safe_hops(const struct explore_state *self, uint8_t node) {
 
 void reduce_safe_hops(struct explore_state *self) {
     const struct explore_config *config = self->config;
-    const unsigned faults = interruptions(self);
+    const unsigned faults = possible_mid_tick_faults(self);
     struct flight *const end = self->flight + self->flight_count;
-    if (!reduces(config, REDUCE_SAFE_HOPS) || config->ticks.hop > 0)
+    if (!has_reduction(config, REDUCE_SAFE_HOPS) || config->ticks.hop > 0)
         return;
     /* Any fault but a kill could lose or delay the acknowledgement. */
     if ((faults & ~(1u << BOUND_KILLS)) != 0)
@@ -249,7 +250,8 @@ void reduce_safe_hops(struct explore_state *self) {
         struct elect *elect = &self->node[sender].elect;
         /* A direct message has no wait, a late one may not arrive in this tick, and a sender
          * that is not up cannot take the acknowledgement. */
-        if (flight->message.direct || flight->late || self->node[sender].life != LIFE_UP)
+        if (flight->message.direct || flight->is_late ||
+            self->node[sender].status != EXPLORE_NODE_UP)
             continue;
 
         /* A flight to the hop's sender is the acknowledgement, which a kill cannot stop.  Any
@@ -259,19 +261,19 @@ void reduce_safe_hops(struct explore_state *self) {
             continue;
 
         const int at = find_hop(self, sender, flight->message.hop);
-        if (at < 0 || elect->waiting[at].deadline_us <= local_us(self, sender))
+        if (at < 0 || elect->pending_hops[at].deadline_us <= local_us(self, sender))
             continue;
 
         /* A wait for a resignation stays, but with one deadline for all such states. */
-        elect->waiting[at].deadline_us =
+        elect->pending_hops[at].deadline_us =
             local_us(self, sender) + config->elect.timers.hop_timeout_us;
-        if (elect->waiting[at].message.kind == MESSAGE_RESIGNATION)
+        if (elect->pending_hops[at].message.kind == MESSAGE_RESIGNATION)
             continue;
 
         /* The list has no order, so the last hop fills the gap.  Its unused entries must be
          * zero. */
-        elect->waiting[at] = elect->waiting[--elect->waiting_count];
-        elect->waiting[elect->waiting_count] = (struct waiting){ 0 };
+        elect->pending_hops[at] = elect->pending_hops[--elect->pending_hop_count];
+        elect->pending_hops[elect->pending_hop_count] = (struct pending_hop){ 0 };
     }
 
     /* Without slow hops there is no backoff, and times of sending are not kept.  While any fault
@@ -290,73 +292,74 @@ void reduce_safe_hops(struct explore_state *self) {
     for (struct flight *flight = self->flight; flight < end; flight++) {
         const uint8_t sender = hop_sender(flight);
         const int64_t now_us = local_us(self, sender);
-        if (flight->message.direct || flight->message.tried_us == now_us)
+        if (flight->message.direct || flight->message.hop_sent_us == now_us)
             continue;
         if (has_safe_hops(self, sender))
-            flight->message.tried_us = now_us;
+            flight->message.hop_sent_us = now_us;
     }
 }
 
 /* ---- what matters of a message ---- */
 
-struct essence essence_of_message(const struct explore_state *state,
-                                  const struct message *message) {
+struct message_digest reduce_message_digest(const struct explore_state *state,
+                                            const struct message *message) {
     const struct explore_config *config = state->config;
-    struct essence essence = { .votes = message->votes.bits };
+    struct message_digest digest = { .votes = message->votes.bits };
     if (message->kind != MESSAGE_HEARTBEAT)
-        return essence;
+        return digest;
 
     const struct elect *origin = &state->node[message->origin].elect; /* a follower, if dead */
     const bool may_grant =
         origin->role != ROLE_FOLLOWER && origin->hard_state.term == message->term;
     /* A broken rule may let the origin return to that term; then the heartbeat still matters. */
     if (!may_grant && terms_only_rise(config))
-        return (struct essence){ 0 };
+        return (struct message_digest){ 0 };
 
     /* A lease counts from the sending of its heartbeat (sent_us), on the clock of its origin. */
     const int64_t left_us =
         message->sent_us + config->elect.timers.lease_us - local_us(state, message->origin);
     if (left_us <= 0)
-        return essence;
+        return digest;
 
     /* dividing by a constant is faster, and this is done for every message of every state */
     const int64_t units =
         config->unit_us == EXPLORE_UNIT_US ? left_us / EXPLORE_UNIT_US : left_us / config->unit_us;
     REQUIRE(units <= UINT8_MAX);
-    essence.left = (uint8_t)units;
-    return essence;
+    digest.lease_left = (uint8_t)units;
+    return digest;
 }
 
-struct essence essence_of_flight(const struct explore_state *state, const struct flight *flight) {
+struct message_digest reduce_flight_digest(const struct explore_state *state,
+                                           const struct flight *flight) {
     const struct explore_config *config = state->config;
     const struct message *message = &flight->message;
     const uint8_t sender = hop_sender(flight);
-    struct essence essence = { 0 };
+    struct message_digest digest = { 0 };
     if (message->kind != MESSAGE_ACKNOWLEDGEMENT)
-        essence = essence_of_message(state, message);
+        digest = reduce_message_digest(state, message);
 
     /* Places count from 1; a hop that nobody waits for (-1) gets 0. */
-    essence.place =
-        message->direct ? PLACE_DIRECT : (uint8_t)(find_hop(state, sender, message->hop) + 1);
+    digest.position =
+        message->direct ? POSITION_DIRECT : (uint8_t)(find_hop(state, sender, message->hop) + 1);
     if (message->direct || !has_slow_hops(config))
-        return essence;
+        return digest;
 
     /* the backoff ends at the interval of heartbeats, so all longer delays are alike */
-    const int64_t age_us = local_us(state, sender) - message->tried_us;
-    essence.age = (uint8_t)(time_min(age_us, config->elect.timers.heartbeat_us) / config->unit_us);
-    return essence;
+    const int64_t age_us = local_us(state, sender) - message->hop_sent_us;
+    digest.age = (uint8_t)(time_min(age_us, config->elect.timers.heartbeat_us) / config->unit_us);
+    return digest;
 }
 
-uint64_t essence_key(const struct explore_state *state, const struct flight *flight) {
+uint64_t reduce_flight_key(const struct explore_state *state, const struct flight *flight) {
     const struct message *message = &flight->message;
-    const struct essence essence = essence_of_flight(state, flight);
+    const struct message_digest digest = reduce_flight_digest(state, flight);
     /* The widths suffice for the explorer's five nodes.  Of terms only the low 12 bits are used:
      * those of one state lie close together. */
     return (uint64_t)message->from << 60 | (uint64_t)flight->to << 56 |
            (uint64_t)message->kind << 54 | (uint64_t)message->origin << 50 |
-           (uint64_t)(message->term & 4095) << 38 | (uint64_t)(message->need & 4095) << 26 |
-           (uint64_t)(essence.votes & 31) << 21 | (uint64_t)essence.place << 16 |
-           (uint64_t)essence.age << 8 | essence.left;
+           (uint64_t)(message->term & 4095) << 38 | (uint64_t)(message->needed_term & 4095) << 26 |
+           (uint64_t)(digest.votes & 31) << 21 | (uint64_t)digest.position << 16 |
+           (uint64_t)digest.age << 8 | digest.lease_left;
 }
 
 /* ---- the normal form ---- */
@@ -364,41 +367,42 @@ uint64_t essence_key(const struct explore_state *state, const struct flight *fli
 /* Messages are sorted by link, and keep their order on it.  Late ones come last, by content. */
 static bool sorts_after(const struct explore_state *self, const struct flight *a,
                         const struct flight *b) {
-    if (a->late != b->late)
-        return a->late;
-    if (a->late)
-        return essence_key(self, a) > essence_key(self, b);
+    if (a->is_late != b->is_late)
+        return a->is_late;
+    if (a->is_late)
+        return reduce_flight_key(self, a) > reduce_flight_key(self, b);
     return (a->message.from << 4 | a->to) > (b->message.from << 4 | b->to);
 }
 
 /* Can a dead node's vote still affect a verdict?  Not if it has ended or is for nobody, nor
  * once the node it was given to leads with a lease that ends later. */
-static bool vote_matters(const struct explore_state *self, const struct explore_node *dead) {
-    if (elect_free(&dead->elect, dead->clock.local_us))
+static bool vote_matters(const struct explore_state *self, const struct explore_node *down_node) {
+    if (elect_can_vote(&down_node->elect, down_node->clock.local_us))
         return false;
-    if (dead->elect.hard_state.voted == NODE_NONE)
+    if (down_node->elect.hard_state.voted_for == NODE_NONE)
         return false;
 
-    const struct explore_node *leader = &self->node[dead->elect.hard_state.voted];
+    const struct explore_node *leader = &self->node[down_node->elect.hard_state.voted_for];
     return leader->elect.role != ROLE_LEADER ||
-           node_clock_cluster(&leader->clock, leader->elect.lease_us) <=
-               node_clock_cluster(&dead->clock, dead->elect.vote_until_us);
+           node_clock_cluster(&leader->clock, leader->elect.lease_until_us) <=
+               node_clock_cluster(&down_node->clock, down_node->elect.vote_until_us);
 }
 
 void reduce_normalize(struct explore_state *self) {
     reduce_safe_hops(self);
     for (int n = 0; n < self->config->elect.nodes; n++) {
         struct explore_node *node = &self->node[n];
-        struct waiting *list = node->elect.waiting;
-        if (node->life == LIFE_DOWN && !vote_matters(self, node))
+        struct pending_hop *list = node->elect.pending_hops;
+        if (node->status == EXPLORE_NODE_DOWN && !vote_matters(self, node))
             node->elect.vote_until_us = TIME_PAST;
 
         /* `order of hops`: an insertion sort by kind and origin, the order in which the node
          * gives up overdue hops anyway. */
-        for (int i = 1; i < node->elect.waiting_count && reduces(self->config, REDUCE_HOPS); i++) {
-            const struct waiting hop = list[i];
+        for (int i = 1;
+             i < node->elect.pending_hop_count && has_reduction(self->config, REDUCE_HOPS); i++) {
+            const struct pending_hop hop = list[i];
             int at = i;
-            for (; at > 0 && waiting_precedes(&hop, &list[at - 1]); at--)
+            for (; at > 0 && pending_hop_precedes(&hop, &list[at - 1]); at--)
                 list[at] = list[at - 1];
             list[at] = hop;
         }

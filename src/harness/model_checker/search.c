@@ -26,12 +26,12 @@
 enum {
     FIRST_SLOTS = 1 << 16,
     HUGE_PAGE = 1 << 21,
-    PAGES_MAX = 1 << 15, /* 64 GB hold the most states that can have a number */
-    BATCH = 128,         /* successors that a worker collects before it inserts them */
-    PREFETCH = 16,       /* how far ahead of its use an element is fetched */
-    NUMBERS_TAKEN = 256, /* by a worker at a time */
-    EDGES_TAKEN = 1 << 14,
-    GO_ON_STATES = 250000, /* in search of a shorter path than the scout's */
+    PAGES_MAX = 1 << 15,           /* 64 GB hold the most states that can have a number */
+    BATCH = 128,                   /* successors that a worker collects before it inserts them */
+    PREFETCH = 16,                 /* how far ahead of its use an element is fetched */
+    NUMBERS_PER_RESERVATION = 256, /* by a worker at a time */
+    EDGES_PER_RESERVATION = 1 << 14,
+    EXTRA_STATES = 250000, /* in search of a shorter path than the scout's */
 };
 
 struct search_worker {
@@ -41,9 +41,9 @@ struct search_worker {
     size_t model_bytes; /* as last seen */
     struct range {
         uint32_t next, end;
-    } numbers, edges;       /* taken, but not used yet */
-    struct blocks found;    /* states of the next level */
-    struct blocks deferred; /* states of this level that must be expanded alone */
+    } numbers, edges;            /* taken, but not used yet */
+    struct block_queue found;    /* states of the next level */
+    struct block_queue deferred; /* states of this level that must be expanded alone */
     pthread_t thread;
 };
 
@@ -73,7 +73,7 @@ bool search_poll(struct search *self) {
         self->stats.bytes = bytes;
     if (search_is_interrupted(limits))
         reach_limit(self, LIMIT_INTERRUPT);
-    if (bytes > limits->memory_max)
+    if (bytes > limits->memory_max_bytes)
         reach_limit(self, LIMIT_MEMORY);
 
     return self->stats.limit == LIMIT_NONE;
@@ -82,7 +82,7 @@ bool search_poll(struct search *self) {
 /* ---- blocks ---- */
 
 /* Moves all of `from` to the end of `to`. */
-static void blocks_join(struct blocks *to, struct blocks *from) {
+static void blocks_append(struct block_queue *to, struct block_queue *from) {
     if (from->first == NULL)
         return;
     if (to->first == NULL)
@@ -96,7 +96,7 @@ static void blocks_join(struct blocks *to, struct blocks *from) {
 }
 
 /* Removes the first block of a queue and returns it, or NULL if the queue is empty. */
-static struct search_block *blocks_take(struct blocks *self) {
+static struct search_block *blocks_pop(struct block_queue *self) {
     struct search_block *block = self->first;
     if (block == NULL)
         return NULL;
@@ -109,7 +109,7 @@ static struct search_block *blocks_take(struct blocks *self) {
  * at a limit.  Requires the lock. */
 static struct search_block *new_block(struct search *self) {
     if (self->spare.first != NULL)
-        return blocks_take(&self->spare);
+        return blocks_pop(&self->spare);
     uint8_t *page = self->pages < self->pages_max ? aligned_alloc(HUGE_PAGE, HUGE_PAGE) : NULL;
     if (page == NULL) {
         reach_limit(self, LIMIT_MEMORY);
@@ -124,17 +124,17 @@ static struct search_block *new_block(struct search *self) {
     for (size_t at = 0; at < HUGE_PAGE; at += BLOCK_BYTES) {
         struct search_block *block = (void *)(page + at);
         block->next = NULL;
-        blocks_join(&self->spare, &(struct blocks){ block, block });
+        blocks_append(&self->spare, &(struct block_queue){ block, block });
     }
-    return search_poll(self) ? blocks_take(&self->spare) : NULL;
+    return search_poll(self) ? blocks_pop(&self->spare) : NULL;
 }
 
 bool search_grow(struct search *self, enum search_array array, uint32_t count) {
-    while ((uint64_t)self->blocks[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
+    while ((uint64_t)self->block_count[array] * (BLOCK_BYTES / element_bytes[array]) < count) {
         struct search_block *block = new_block(self);
         if (block == NULL)
             return false;
-        self->block[array][self->blocks[array]++] = memset(block, 0, BLOCK_BYTES);
+        self->block[array][self->block_count[array]++] = memset(block, 0, BLOCK_BYTES);
     }
 
     return true;
@@ -146,7 +146,7 @@ bool search_grow(struct search *self, enum search_array array, uint32_t count) {
 static bool reserve(struct search *self, enum search_array array, uint32_t count,
                     struct range *out) {
     pthread_mutex_lock(&self->lock);
-    const struct range range = { self->taken[array], self->taken[array] + count };
+    const struct range range = { self->reserved[array], self->reserved[array] + count };
     const bool numbers = array == ARRAY_FINGERPRINTS;
     /* With at most 2^31 state numbers, the table's size still fits into 32 bits. */
     if (range.end > (numbers ? INT32_MAX : UINT32_MAX - count))
@@ -154,21 +154,21 @@ static bool reserve(struct search *self, enum search_array array, uint32_t count
 
     /* range.end is not above range.next if the sum has wrapped round.  Facts exist only if edges
      * are kept. */
-    const bool taken =
+    const bool is_reserved =
         range.end > range.next && search_grow(self, array, range.end) &&
         (!numbers || search_grow(self, ARRAY_PARENTS, range.end)) &&
-        (!numbers || !self->model->keep_edges || search_grow(self, ARRAY_FACTS, range.end));
-    if (taken) {
+        (!numbers || !self->model->records_edges || search_grow(self, ARRAY_LIVENESS, range.end));
+    if (is_reserved) {
         *out = range;
-        self->taken[array] = range.end;
+        self->reserved[array] = range.end;
     }
 
     pthread_mutex_unlock(&self->lock);
-    return taken;
+    return is_reserved;
 }
 
 /* Appends a state, behind its record, to a worker's queue.  Returns false if memory runs out. */
-static bool enqueue(struct search *self, struct blocks *queue, struct queued_state record,
+static bool enqueue(struct search *self, struct block_queue *queue, struct queued_state record,
                     const uint8_t *state) {
     const uint32_t bytes = (uint32_t)sizeof record + record.bytes;
     if (queue->first == NULL || sizeof *queue->last + queue->last->used + bytes > BLOCK_BYTES) {
@@ -180,7 +180,7 @@ static bool enqueue(struct search *self, struct blocks *queue, struct queued_sta
 
         block->used = 0;
         block->done = 0;
-        blocks_join(queue, &(struct blocks){ block, block });
+        blocks_append(queue, &(struct block_queue){ block, block });
     }
 
     uint8_t *at = queue->last->data + queue->last->used;
@@ -202,23 +202,24 @@ static _Atomic uint32_t *slot_at(const struct search *self, uint32_t index) {
 }
 
 /* Could the table overflow if every thread inserted one more batch? */
-static bool is_crowded(const struct search *self) {
+static bool needs_larger_table(const struct search *self) {
     /* A batch can exceed BATCH by the successors of one state, and numbers are reserved
-     * NUMBERS_TAKEN at a time.  The limit is 80 % of the slots. */
-    const uint64_t more = BATCH + self->model->successors_max + NUMBERS_TAKEN;
-    return self->taken[ARRAY_FINGERPRINTS] + (uint64_t)self->threads * more > self->slots / 10 * 8;
+     * NUMBERS_PER_RESERVATION at a time.  The limit is 80 % of the slots. */
+    const uint64_t more = BATCH + self->model->successors_max + NUMBERS_PER_RESERVATION;
+    return self->reserved[ARRAY_FINGERPRINTS] + (uint64_t)self->threads * more >
+           self->slots / 10 * 8;
 }
 
 /* If the table is crowded, makes it half as large again until it is not, and fills it anew from
  * the fingerprints.  Requires that no other thread runs. */
 static void grow_table(struct search *self) {
-    self->crowded = false;
-    if (!is_crowded(self))
+    self->needs_resize = false;
+    if (!needs_larger_table(self))
         return;
 
-    for (uint32_t i = 0; i < self->blocks[ARRAY_SLOTS]; i++)
+    for (uint32_t i = 0; i < self->block_count[ARRAY_SLOTS]; i++)
         memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
-    while (is_crowded(self))
+    while (needs_larger_table(self))
         self->slots += self->slots == 0 ? FIRST_SLOTS : self->slots / 2;
     if (!search_grow(self, ARRAY_SLOTS, self->slots))
         return;
@@ -227,7 +228,7 @@ static void grow_table(struct search *self) {
     self->number_mask = UINT32_MAX >> __builtin_clz(self->slots);
 
     /* This can take long, so the limits are checked every POLL_STEPS states. */
-    const uint32_t numbers = self->taken[ARRAY_FINGERPRINTS];
+    const uint32_t numbers = self->reserved[ARRAY_FINGERPRINTS];
     for (uint32_t i = 0; i < numbers && (i % POLL_STEPS != 0 || search_poll(self)); i++) {
         const uint32_t ahead = i + 2 * PREFETCH < numbers ? i + 2 * PREFETCH : i;
         __builtin_prefetch(
@@ -249,18 +250,19 @@ static void grow_table(struct search *self) {
 static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
     const struct search *self = worker->search;
     const uint32_t mask = self->number_mask, tag = (uint32_t)fingerprint & ~mask;
-    /* The table always has an empty slot (see is_crowded()), so the loop ends.  The fingerprint
-     * is stored before the slot is claimed, so that other threads can compare it at once.  If
-     * the claim fails, `slot` is the winner's value, which may be this very state. */
+    /* The table always has an empty slot (see needs_larger_table()), so the loop ends.  The
+     * fingerprint is stored before the slot is claimed, so that other threads can compare it at
+     * once.  If the claim fails, `slot` is the winner's value, which may be this very state. */
     for (uint32_t at = first_slot(self, fingerprint);; at = at + 1 == self->slots ? 0 : at + 1) {
         uint32_t slot = atomic_load_explicit(slot_at(self, at), memory_order_acquire);
         if (slot == 0) {
-            uint64_t *mine = search_at(self, ARRAY_FINGERPRINTS, worker->numbers.next);
-            *mine = fingerprint;
+            uint64_t *stored_fingerprint =
+                search_at(self, ARRAY_FINGERPRINTS, worker->numbers.next);
+            *stored_fingerprint = fingerprint;
             if (atomic_compare_exchange_strong(slot_at(self, at), &slot,
                                                tag | (worker->numbers.next + 1)))
                 return worker->numbers.next++;
-            *mine = 0; /* another thread has just taken the slot */
+            *stored_fingerprint = 0; /* another thread has just taken the slot */
         }
 
         if ((slot & ~mask) == tag && fingerprint_of(self, (slot & mask) - 1) == fingerprint)
@@ -272,13 +274,13 @@ static uint32_t insert(struct search_worker *worker, uint64_t fingerprint) {
  * second both go to the array ARRAY_EDGES.  They stay adjacent there, because all edges of a state
  * come in a row, from one worker, which reserves enough for any state.  Returns false if memory
  * runs out. */
-static bool add_edge(struct search_worker *worker, struct state_facts *from, struct edge edge) {
+static bool add_edge(struct search_worker *worker, struct state_liveness *from, struct edge edge) {
     struct search *self = worker->search;
     struct range *reserved = &worker->edges;
-    if (from->edges == 1) {
+    if (from->edge_count == 1) {
         /* A state has at most UINT8_MAX edges: see search_run(). */
         if (reserved->end - reserved->next < UINT8_MAX &&
-            !reserve(self, ARRAY_EDGES, EDGES_TAKEN, reserved))
+            !reserve(self, ARRAY_EDGES, EDGES_PER_RESERVATION, reserved))
             return false;
         *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next) = from->edge;
         /* From now on edge.to is no state, but the index of the state's first edge in
@@ -286,7 +288,7 @@ static bool add_edge(struct search_worker *worker, struct state_facts *from, str
         from->edge.to = reserved->next++;
     }
 
-    if (from->edges++ == 0)
+    if (from->edge_count++ == 0)
         from->edge = edge;
     else
         *(struct edge *)search_at(self, ARRAY_EDGES, reserved->next++) = edge;
@@ -316,19 +318,20 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
                     search_at(self, ARRAY_FINGERPRINTS, (slot & self->number_mask) - 1));
         }
 
-        /* Only fault-free moves are edges.  STATE_LEAVES marks a state with one that leads
+        /* Only fault-free moves are edges.  STATE_EXITS_BOUNDS marks a state with one that leads
          * beyond the bounds. */
-        struct state_facts *from =
-            model->keep_edges && !next->fault ? search_at(self, ARRAY_FACTS, next->parent) : NULL;
+        struct state_liveness *from = model->records_edges && !next->is_fault
+                                          ? search_at(self, ARRAY_LIVENESS, next->parent)
+                                          : NULL;
         if (next->bytes == 0) {
             if (from != NULL)
-                from->flags |= STATE_LEAVES;
+                from->flags |= STATE_EXITS_BOUNDS;
             continue;
         }
 
         struct range *numbers = &worker->numbers;
         if (numbers->next == numbers->end &&
-            !reserve(self, ARRAY_FINGERPRINTS, NUMBERS_TAKEN, numbers))
+            !reserve(self, ARRAY_FINGERPRINTS, NUMBERS_PER_RESERVATION, numbers))
             return false;
 
         const uint32_t unused = numbers->next, number = insert(worker, next->fingerprint);
@@ -336,9 +339,10 @@ static bool insert_batch(struct search_worker *worker, uint64_t *added) {
         if (number == unused) {
             ++*added;
             *(uint32_t *)search_at(self, ARRAY_PARENTS, number) = next->parent;
-            if (model->keep_edges)
-                *(struct state_facts *)search_at(self, ARRAY_FACTS, number) =
-                    (struct state_facts){ .flags = next->flags, .bound_ticks = next->bound_ticks };
+            if (model->records_edges)
+                *(struct state_liveness *)search_at(self, ARRAY_LIVENESS, number) =
+                    (struct state_liveness){ .flags = next->flags,
+                                             .bound_ticks = next->bound_ticks };
             if (!enqueue(self, &worker->found, (struct queued_state){ number, next->bytes }, state))
                 return false;
             if (model->visit != NULL &&
@@ -366,7 +370,7 @@ static void flush(struct search_worker *worker) {
     stats->states += added;
     if (self->level_depth > 0) { /* no move leads to a start state */
         stats->transitions += batch->count;
-        stats->beyond_terms += batch->beyond_terms;
+        stats->beyond_term_bound += batch->beyond_term_bound;
         stats->overflows += batch->overflows;
     }
 
@@ -375,24 +379,25 @@ static void flush(struct search_worker *worker) {
         reach_limit(self, LIMIT_MEMORY);
     if (stats->states >= self->states_max)
         reach_limit(self, LIMIT_STATES);
-    if (is_crowded(self))
-        self->crowded = true;
+    if (needs_larger_table(self))
+        self->needs_resize = true;
 
-    const struct search_stats now = *stats;
+    const struct search_stats snapshot = *stats;
     /* Past the limit this wraps round, which does no harm: the search has been stopped. */
-    const uint64_t states_left = self->states_max - now.states;
+    const uint64_t states_left = self->states_max - snapshot.states;
     pthread_mutex_unlock(&self->lock);
 
     worker->batch_max = states_left < BATCH ? (size_t)states_left : BATCH;
     *batch = (struct successors){ .next = batch->next, .states = batch->states };
     /* Only the first worker, which is the calling thread, reports progress. */
     if (worker == self->worker && limits->progress != NULL)
-        limits->progress(&now);
+        limits->progress(&snapshot);
 }
 
 /* Gives a parent and a fingerprint to the successors that the model has added since the batch
  * was `before`, and flushes the batch if it is full. */
-static void adopt(struct search_worker *worker, const struct successors *before, uint32_t parent) {
+static void finish_successors(struct search_worker *worker, const struct successors *before,
+                              uint32_t parent) {
     const struct search *self = worker->search;
     const uint8_t *state = before->states + before->used;
     struct successor *next = before->next + before->count;
@@ -420,13 +425,13 @@ static void adopt(struct search_worker *worker, const struct successors *before,
 static void report_violation(struct search *self, uint32_t rank, uint32_t state) {
     struct search_stats *stats = &self->stats;
     pthread_mutex_lock(&self->lock);
-    bool better = stats->violation == 0 || rank < stats->violation;
-    if (rank == stats->violation)
-        better = fingerprint_of(self, state) < fingerprint_of(self, stats->violating);
+    bool better = stats->violation_rank == 0 || rank < stats->violation_rank;
+    if (rank == stats->violation_rank)
+        better = fingerprint_of(self, state) < fingerprint_of(self, stats->violating_state);
 
     if (better) {
-        stats->violation = rank;
-        stats->violating = state;
+        stats->violation_rank = rank;
+        stats->violating_state = state;
     }
 
     pthread_mutex_unlock(&self->lock);
@@ -442,21 +447,21 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
     const struct model *model = self->model;
     struct successors *batch = &worker->batch;
 
-    while (block->done < block->used && !self->stop && !self->crowded) {
+    while (block->done < block->used && !self->stop && !self->needs_resize) {
         struct queued_state record;
         memcpy(&record, block->data + block->done, sizeof record);
         const uint8_t *state = block->data + block->done + sizeof record;
         block->done += (uint32_t)sizeof record + record.bytes;
 
-        batch->violation = 0;
+        batch->violation_rank = 0;
         const struct successors before = *batch;
-        const bool alone = self->threads == 1;
+        const bool is_exclusive = self->threads == 1;
         const enum expansion expansion =
-            model->expand(model->context, state, record.bytes, alone, batch);
+            model->expand(model->context, state, record.bytes, is_exclusive, batch);
         if (expansion == EXPANDED) {
-            if (batch->violation != 0)
-                report_violation(self, batch->violation, record.number);
-            adopt(worker, &before, record.number);
+            if (batch->violation_rank != 0)
+                report_violation(self, batch->violation_rank, record.number);
+            finish_successors(worker, &before, record.number);
             continue;
         }
 
@@ -472,23 +477,23 @@ static void expand_block(struct search_worker *worker, struct search_block *bloc
 
 /* The body of a thread: expands blocks of the level until none is left, the search stops or the
  * table must grow. */
-static void *work(void *argument) {
+static void *worker_main(void *argument) {
     struct search_worker *worker = argument;
     struct search *self = worker->search;
     pthread_mutex_lock(&self->lock);
 
-    while (self->level.first != NULL && !self->stop && !self->crowded) {
-        struct search_block *block = blocks_take(&self->level);
+    while (self->level.first != NULL && !self->stop && !self->needs_resize) {
+        struct search_block *block = blocks_pop(&self->level);
         pthread_mutex_unlock(&self->lock);
         expand_block(worker, block);
         pthread_mutex_lock(&self->lock);
-        struct blocks taken = { block, block };
+        struct block_queue current = { block, block };
 
         if (block->done == block->used) {
-            blocks_join(&self->spare, &taken);
+            blocks_append(&self->spare, &current);
         } else { /* back to the front */
-            blocks_join(&taken, &self->level);
-            self->level = taken;
+            blocks_append(&current, &self->level);
+            self->level = current;
         }
     }
 
@@ -498,28 +503,28 @@ static void *work(void *argument) {
 
 /* Expands the whole level on so many threads, which are joined whenever the table must grow.  If
  * one cannot be started, the others do its work.  scouts: the calling thread first runs the
- * model's scout; if that finds a violation, the search goes on only for GO_ON_STATES more. */
-static void expand_level(struct search *self, int threads, bool scouts) {
+ * model's scout; if that finds a violation, the search goes on only for EXTRA_STATES more. */
+static void expand_level(struct search *self, int threads, bool should_simulate) {
     const struct search_stats before = self->stats;
     self->threads = threads;
-    for (; self->level.first != NULL && !self->stop; scouts = false) {
+    for (; self->level.first != NULL && !self->stop; should_simulate = false) {
         grow_table(self);
         /* The calling thread is worker 0.  `started` ends up just behind the last worker that
          * runs. */
         struct search_worker *started = self->worker + 1;
         while (started < self->worker + threads &&
-               pthread_create(&started->thread, NULL, work, started) == 0) {
+               pthread_create(&started->thread, NULL, worker_main, started) == 0) {
             started++;
         }
 
-        if (scouts && self->model->scout(self->model->scout_context, &before)) {
+        if (should_simulate && self->model->simulate(self->model->simulate_context, &before)) {
             pthread_mutex_lock(&self->lock);
-            if (before.states + GO_ON_STATES < self->states_max)
-                self->states_max = before.states + GO_ON_STATES;
+            if (before.states + EXTRA_STATES < self->states_max)
+                self->states_max = before.states + EXTRA_STATES;
             pthread_mutex_unlock(&self->lock);
         }
 
-        work(self->worker);
+        worker_main(self->worker);
         while (--started > self->worker)
             pthread_join(started->thread, NULL);
     }
@@ -535,24 +540,24 @@ static void search(struct search *self) {
     grow_table(self);
 
     /* The "parent" of a start state is its index. */
-    for (uint32_t i = 0; i < model->starts && !self->stop; i++) {
+    for (uint32_t i = 0; i < model->initial_state_count && !self->stop; i++) {
         const struct successors before = first->batch;
-        model->start(model->context, i, &first->batch);
+        model->initial_state(model->context, i, &first->batch);
         /* `start` has added exactly one successor.  It is marked as a fault, since it has no
          * parent state that could get an edge. */
-        before.next[before.count].fault = true;
-        adopt(first, &before, i);
-        if (self->crowded)
+        before.next[before.count].is_fault = true;
+        finish_successors(first, &before, i);
+        if (self->needs_resize)
             grow_table(self);
     }
 
     flush(first);
     /* Start states have the numbers below this: search_path() knows them by it. */
-    self->start_numbers = first->numbers.next;
+    self->initial_numbers = first->numbers.next;
 
     /* `expanded` is the number of states before the current level; any beyond it are that level. */
     uint64_t expanded = 0;
-    while (self->stats.states > expanded && self->stats.violation == 0 && !self->stop) {
+    while (self->stats.states > expanded && self->stats.violation_rank == 0 && !self->stop) {
         /* A small level is not worth the threads. */
         const bool parallel = jobs > 1 && self->stats.states - expanded >= model->parallel_min;
         expanded = self->stats.states;
@@ -561,10 +566,10 @@ static void search(struct search *self) {
             break;
 
         for (int i = 0; i < jobs; i++)
-            blocks_join(&self->level, &self->worker[i].found);
-        expand_level(self, parallel ? jobs : 1, model->scout != NULL);
+            blocks_append(&self->level, &self->worker[i].found);
+        expand_level(self, parallel ? jobs : 1, model->simulate != NULL);
         for (int i = 0; i < jobs; i++)
-            blocks_join(&self->level, &self->worker[i].deferred);
+            blocks_append(&self->level, &self->worker[i].deferred);
 
         /* The deferred states, on one thread. */
         expand_level(self, 1, false);
@@ -575,11 +580,11 @@ struct search *search_run(const struct model *model, const struct search_limits 
                           struct search_stats *stats) {
     REQUIRE(limits->jobs >= 1 && limits->jobs <= SEARCH_JOBS_MAX);
     /* A state's facts count its edges in one byte. */
-    REQUIRE(!model->keep_edges || model->successors_max <= UINT8_MAX);
+    REQUIRE(!model->records_edges || model->successors_max <= UINT8_MAX);
 
     /* Behind the struct lie the pointers to all pages, and for each array as many pointers to
      * blocks as if it took all the memory. */
-    size_t pages = limits->memory_max / HUGE_PAGE;
+    size_t pages = limits->memory_max_bytes / HUGE_PAGE;
     if (pages > PAGES_MAX)
         pages = PAGES_MAX;
     const size_t blocks = pages * (HUGE_PAGE / BLOCK_BYTES); /* few pointers are ever touched */
@@ -637,7 +642,7 @@ void search_close(struct search *self) {
 bool search_path(const struct search *self, uint32_t state, struct search_path *out) {
     /* The parents are followed twice: to count the steps, and to collect the fingerprints. */
     uint32_t at = state;
-    for (out->length = 0; at >= self->start_numbers; out->length++)
+    for (out->length = 0; at >= self->initial_numbers; out->length++)
         at = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
     out->start = *(const uint32_t *)search_at(self, ARRAY_PARENTS, at);
     /* One more, so that an empty path is not mistaken for a lack of memory. */

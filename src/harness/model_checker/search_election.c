@@ -52,7 +52,7 @@ static void add_successor(struct explore_state *state, struct move move, struct 
 
     /* The state is packed straight into the batch, where successors_add() expects it. */
     struct successor next = { .bytes = (uint16_t)pack_state(state, out->states + out->used),
-                              .fault = move.kind >= MOVE_FIRST_FAULT,
+                              .is_fault = move.kind >= MOVE_FIRST_FAULT,
                               .ticks = move.kind == MOVE_TICK ? move.a : 0 };
     /* It could not be packed: it has too many messages or grants, or its terms are too far
      * apart. */
@@ -60,28 +60,28 @@ static void add_successor(struct explore_state *state, struct move move, struct 
         if (state->overflow)
             out->overflows++;
         else
-            out->beyond_terms++;
-    } else if (state->config->liveness) {
-        next.flags = flags[state_judge_agreement(state)];
+            out->beyond_term_bound++;
+    } else if (state->config->checks_liveness) {
+        next.flags = flags[state_checker_agreement(state)];
         /* The time that a recovery from this state may take. */
-        next.bound_ticks = (uint8_t)time_min(state_judge_bound_ticks(state), UINT8_MAX);
+        next.bound_ticks = (uint8_t)time_min(state_checker_recovery_ticks(state), UINT8_MAX);
     }
 
     successors_add(out, next);
 }
 
-/* The model's `start`: adds the start state with this index.  The context is the config. */
-static void start(void *context, uint32_t index, struct successors *out) {
+/* The model's `initial_index`: adds the start state with this index.  The context is the config. */
+static void initial_state(void *context, uint32_t index, struct successors *out) {
     struct explore_state state;
     struct move_log log;
-    struct judge_safety judge;
+    struct safety_checker checker;
     struct violation violation;
-    log.complete = false;
-    explore_start(&state, context, index, &log);
-    state_judge_resume(&judge, &state);
+    log.logs_all = false;
+    explore_initial_state(&state, context, index, &log);
+    state_checker_restore(&checker, &state);
 
     /* no node has a lease or a past yet, so nothing can be violated */
-    ENSURE(!state_judge_move(&judge, &state, &log, &violation));
+    ENSURE(!state_checker_check_move(&checker, &state, &log, &violation));
     /* No move leads to a start state; a tick of length 0 stands in for one. */
     add_successor(&state, (struct move){ MOVE_TICK, 0, 0 }, out);
 }
@@ -92,28 +92,28 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
     struct explore_state state, after;
     struct move moves[MOVES_MAX];
     struct move_log log;
-    struct judge_safety resumed, judge;
-    bool has_judge = false; /* most moves need none */
-    log.complete = false;
+    struct safety_checker resumed, checker;
+    bool has_checker = false; /* most moves need none */
+    log.logs_all = false;
     unpack_state(packed, bytes, config, &state);
 
-    const int count = explore_moves(&state, moves);
+    const int count = explore_enabled_moves(&state, moves);
     for (int i = 0; i < count; i++) {
         explore_copy(&after, &state);
         explore_apply(&after, moves[i], &log);
-        if (log.count > 0 || log.forged) {
-            if (!has_judge)
-                state_judge_resume(&resumed, &state);
+        if (log.count > 0 || log.has_forged_heartbeat) {
+            if (!has_checker)
+                state_checker_restore(&resumed, &state);
 
-            has_judge = true;
+            has_checker = true;
             /* Each move gets a fresh copy of the judge: of its bytes that a ring of this size
              * uses. */
-            memcpy(&judge, &resumed, judge_safety_bytes(config->elect.nodes));
-            if (state_judge_move(&judge, &after, &log, violation)) {
+            memcpy(&checker, &resumed, safety_checker_bytes(config->elect.nodes));
+            if (state_checker_check_move(&checker, &after, &log, violation)) {
                 /* The violating move is counted, but leads to no state.  All violations have the
                  * same rank, 1. */
-                successors_add(out, (struct successor){ .fault = true });
-                out->violation = 1;
+                successors_add(out, (struct successor){ .is_fault = true });
+                out->violation_rank = 1;
                 return;
             }
         }
@@ -124,24 +124,24 @@ static void add_successors(const struct explore_config *config, const uint8_t *p
 
 /* The model's `expand`: adds the successors of a packed state.  It shares nothing between
  * threads, so it need never be alone. */
-static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
+static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
                              struct successors *out) {
     struct violation violation;
-    (void)alone;
+    (void)is_exclusive;
     add_successors(context, state, bytes, out, &violation);
     return EXPANDED;
 }
 
 struct model election_model(struct explore_config *config) {
-    REQUIRE(explore_starts(config) < STATE_NONE);
+    REQUIRE(explore_initial_state_count(config) < STATE_NONE);
 
     return (struct model){ .context = config,
-                           .starts = (uint32_t)explore_starts(config),
+                           .initial_state_count = (uint32_t)explore_initial_state_count(config),
                            .successors_max = MOVES_MAX,
                            .bytes_max = PACK_BYTES_MAX,
                            .parallel_min = PARALLEL_MIN,
-                           .keep_edges = config->liveness,
-                           .start = start,
+                           .records_edges = config->checks_liveness,
+                           .initial_state = initial_state,
                            .expand = expand };
 }
 
@@ -150,7 +150,8 @@ struct model election_model(struct explore_config *config) {
 /* Turns a list of fingerprints into a path, by expanding each state again and finding the move
  * that leads to the next; from step `calm` on, only fault-free ones.  If the last state has a
  * violating move, that is added.  Returns false if memory runs out. */
-static bool find_moves(const struct search_path *states, uint32_t calm, struct explore_path *path) {
+static bool find_moves(const struct search_path *states, uint32_t fault_free_from,
+                       struct explore_path *path) {
     struct successor next[MOVES_MAX];
     uint8_t state[PACK_BYTES_MAX], *buffer = malloc(MOVES_MAX * sizeof state);
     if (buffer == NULL)
@@ -159,15 +160,17 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
     /* `state` is the current state, packed; `buffer` takes all its successors back to back.  Of
      * *path only the config is read. */
     struct successors out = { .next = next, .states = state };
-    *path = (struct explore_path){ .config = path->config, .start = states->start, .loop = -1 };
-    start(&path->config, path->start, &out);
+    *path = (struct explore_path){ .config = path->config,
+                                   .initial_index = states->start,
+                                   .loop_start = -1 };
+    initial_state(&path->config, path->initial_index, &out);
     size_t bytes = out.used;
 
     for (uint32_t i = 0; i < EXPLORE_PATH_MAX; i++) {
         out = (struct successors){ .next = next, .states = buffer };
         add_successors(&path->config, state, bytes, &out, &path->violation);
         /* The violating move is the last that add_successors() has added. */
-        if (out.violation != 0)
+        if (out.violation_rank != 0)
             path->move[path->length++] = (uint8_t)(out.count - 1);
         if (i == states->length)
             break;
@@ -175,7 +178,7 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
         /* The search has made this step, so some successor has the next fingerprint. */
         const uint8_t *at = buffer;
         uint8_t move = 0;
-        while ((i >= calm && next[move].fault) ||
+        while ((i >= fault_free_from && next[move].is_fault) ||
                search_fingerprint(at, next[move].bytes) != states->fingerprint[i]) {
             at += next[move++].bytes;
             ENSURE(move < out.count);
@@ -192,7 +195,7 @@ static bool find_moves(const struct search_path *states, uint32_t calm, struct e
 
 /* Judges L1 (recovery) on a complete search; if it is violated, puts the counterexample and its
  * description into *out.  Returns false if memory runs out. */
-static bool judge_liveness(struct search *search, struct explore_result *out) {
+static bool check_liveness(struct search *search, struct explore_result *out) {
     struct explore_path *path = &out->path;
     struct livelock livelock;
 
@@ -200,8 +203,8 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     search_liveness(search, path->config.term_spread == EXPLORE_TERMS_MAX, &out->liveness,
                     &livelock);
     out->stats = search->stats;
-    const bool violated = out->liveness.judged && livelock.kind != LIVELOCK_NONE;
-    const bool found = !violated || find_moves(&livelock.path, livelock.calm, path);
+    const bool violated = out->liveness.is_checked && livelock.kind != LIVELOCK_NONE;
+    const bool found = !violated || find_moves(&livelock.path, livelock.fault_free_from, path);
     free(livelock.path.fingerprint);
     if (!violated)
         return true;
@@ -209,51 +212,51 @@ static bool judge_liveness(struct search *search, struct explore_result *out) {
     out->violated = true;
 
     struct violations violations = { 0 };
-    struct text text = violations_add(&violations, PROPERTY_L1, "without any further fault ");
+    struct text text = violations_add(&violations, PROPERTY_RECOVERY, "without any further fault ");
     /* livelock.loop is -1 if nothing repeats.  A path that was cut off at EXPLORE_PATH_MAX steps
      * before its loop has none either. */
-    path->loop = livelock.loop < path->length ? livelock.loop : -1;
-    path->race = livelock.kind == LIVELOCK_RACE;
+    path->loop_start = livelock.loop_start < path->length ? livelock.loop_start : -1;
+    path->has_unbounded_terms = livelock.kind == LIVELOCK_UNBOUNDED_TERMS;
     if (livelock.kind == LIVELOCK_SLOW) {
         text_addf(&text, "it can take %d ticks until agreement lasts; the bound is %d",
                   out->liveness.ticks_max, out->liveness.bound_ticks);
-    } else if (path->race) {
+    } else if (path->has_unbounded_terms) {
         text_add(&text, "a term gets further and further ahead");
     } else {
         text_addf(&text, "the last %d steps can repeat %s",
-                  (int)livelock.path.length - livelock.loop,
+                  (int)livelock.path.length - livelock.loop_start,
                   livelock.kind == LIVELOCK_LEADERLESS
                       ? "for ever, and agreement on a leader never lasts"
                       : "any number of times, and agreement can still be lost");
     }
 
-    path->violation = violations.v[0];
+    path->violation = violations.items[0];
     return found;
 }
 
 bool explore_run(const struct explore_config *config, const struct search_limits *limits,
                  struct explore_result *out) {
-    *out = (struct explore_result){ .path = { .config = *config, .loop = -1 } };
+    *out = (struct explore_result){ .path = { .config = *config, .loop_start = -1 } };
     struct explore_config fixed = *config; /* the path changes while threads run */
     struct walks walks = { .result = out, .interrupted = limits->interrupted };
     struct model model = election_model(&fixed);
     /* A fixed seed makes the walks the same in every run.  The search calls its scout as each
      * level begins. */
     rng_init(&walks.rng, 0);
-    model.scout = walks_scout;
-    model.scout_context = &walks;
+    model.simulate = walks_simulate;
+    model.simulate_context = &walks;
 
     struct search *search = search_run(&model, limits, &out->stats);
     bool done = search != NULL;
-    if (done && out->stats.violation != 0) {
+    if (done && out->stats.violation_rank != 0) {
         struct search_path states;
         out->violated = true;
         out->stats.depth++; /* the violating move counts */
-        done = search_path(search, out->stats.violating, &states) &&
+        done = search_path(search, out->stats.violating_state, &states) &&
                find_moves(&states, states.length, &out->path);
         free(states.fingerprint);
-    } else if (done && config->liveness && out->stats.limit == LIMIT_NONE) {
-        done = judge_liveness(search, out);
+    } else if (done && config->checks_liveness && out->stats.limit == LIMIT_NONE) {
+        done = check_liveness(search, out);
     }
 
     search_close(search);
@@ -266,8 +269,9 @@ bool explore_run(const struct explore_config *config, const struct search_limits
  * step to step, with absolute times and terms. */
 
 /* LOOP_ROUNDS: how often a loop is shown, so that it outlasts any bound on recovery.
- * RACE_TERMS: see cut_race().  IDS_MAX: messages with higher ids are not marked as overtaken. */
-enum { LOOP_ROUNDS = 30, RACE_TERMS = 2, IDS_MAX = 4096 };
+ * SHOWN_TERM_RISE: see truncate_unbounded_terms().  IDS_MAX: messages with higher ids are not
+ * marked as overtaken. */
+enum { LOOP_ROUNDS = 30, SHOWN_TERM_RISE = 2, IDS_MAX = 4096 };
 
 struct replay {
     const struct explore_path *path;
@@ -315,27 +319,27 @@ static void complete_event(struct replay *self, struct event *event) {
 
 /* Makes a move, and describes it in `heading`. */
 static void make_move(struct replay *self, struct move move, struct text *heading) {
-    static const char *const fates[MOVE_COUNT] = {
+    static const char *const outcomes[MOVE_COUNT] = {
         [MOVE_DELIVER] = " arrives",
         [MOVE_DELIVER_LOST_ACK] = " arrives; its acknowledgement is lost",
         [MOVE_DELIVER_LATE_ACK] = " arrives; its acknowledgement is held back",
         [MOVE_LOSE] = " is lost",
-        [MOVE_DOUBLE] = " is duplicated",
-        [MOVE_HOLD] = " is held back",
+        [MOVE_DUPLICATE] = " is duplicated",
+        [MOVE_DELAY] = " is held back",
     };
     struct explore_state *state = &self->state;
 
     /* A move with a fate is about the flight `a`.  It is described as its sending would be,
      * before the move removes it.  That event needs the origin's clock to convert the message's
      * times. */
-    if (fates[move.kind] != NULL) {
+    if (outcomes[move.kind] != NULL) {
         const struct flight *flight = &state->flight[move.a];
         struct event event;
         make_event_send(&event, state->now_us, &flight->message,
                         (struct envelope){ flight->id, flight->to },
                         &state->node[flight->message.origin].clock);
         event_describe(&event, &state->config->elect, heading);
-        text_add(heading, fates[move.kind]);
+        text_add(heading, outcomes[move.kind]);
     }
 
     explore_apply(state, move, &self->log);
@@ -346,7 +350,7 @@ static void make_move(struct replay *self, struct move move, struct text *headin
         text_add(heading, ", a message is still held back");
     if (move.kind == MOVE_TIMER)
         text_addf(heading, "%s's timer fires", node_name(move.a));
-    if (move.kind == MOVE_LIST)
+    if (move.kind == MOVE_UPDATE_MEMBERS)
         text_add(heading, "the membership changes");
 
     /* A fault of nodes or links logs its command first, which serves as the heading. */
@@ -358,24 +362,25 @@ static void make_move(struct replay *self, struct move move, struct text *headin
 
 /* Takes the step with this number; 0 is the start.  Beyond the path's end its loop is repeated.
  * Returns whether it was a fault. */
-static bool take_step(struct replay *self, int number) {
+static bool replay_step(struct replay *self, int number) {
     const struct explore_path *path = self->path;
-    struct text heading = text_in(self->heading, sizeof self->heading);
+    struct text heading = text_init(self->heading, sizeof self->heading);
     bool fault = false;
     if (number == 0) {
         /* `overtaken` is kept for the second pass. */
         memset(self->delivered, 0, sizeof self->delivered);
-        self->log.complete = true;
-        explore_start(&self->state, &path->config, path->start, &self->log);
-        text_add(&heading, path->config.any ? "arbitrary states" : "all start at once");
+        self->log.logs_all = true;
+        explore_initial_state(&self->state, &path->config, path->initial_index, &self->log);
+        text_add(&heading,
+                 path->config.has_arbitrary_start ? "arbitrary states" : "all start at once");
     } else {
         struct move moves[MOVES_MAX];
         int at = number - 1;
-        /* Only a path with a loop is played beyond its length, so `loop` is not -1 here. */
+        /* Only a path with a loop is played beyond its length, so `loop_start` is not -1 here. */
         if (at >= path->length)
-            at = path->loop + (at - path->loop) % (path->length - path->loop);
+            at = path->loop_start + (at - path->loop_start) % (path->length - path->loop_start);
 
-        const int count = explore_moves(&self->state, moves);
+        const int count = explore_enabled_moves(&self->state, moves);
         REQUIRE(path->move[at] < count);
         make_move(self, moves[path->move[at]], &heading);
         fault = moves[path->move[at]].kind >= MOVE_FIRST_FAULT;
@@ -390,39 +395,39 @@ static bool take_step(struct replay *self, int number) {
 void explore_replay(const struct explore_path *path,
                     void (*step)(void *context, const struct explore_step *step), void *context) {
     struct replay replay = { .path = path };
-    const int period = path->loop >= 0 ? path->length - path->loop : 0;
-    int length = path->length, calm = 0;
+    const int period = path->loop_start >= 0 ? path->length - path->loop_start : 0;
+    int length = path->length, last_fault_step = 0;
     for (int i = 1; i < LOOP_ROUNDS && length + period <= EXPLORE_PATH_MAX; i++)
         length += period;
 
     /* a first pass finds the last fault, and the messages that are overtaken */
     for (int i = 0; i <= length; i++) {
-        if (take_step(&replay, i))
-            calm = i;
+        if (replay_step(&replay, i))
+            last_fault_step = i;
     }
 
     /* The step marked `calm` is the one from which a violation of liveness is shown: the
      * beginning of the loop if there is one, else the last fault. */
-    if (path->loop >= 0)
-        calm = path->loop;
+    if (path->loop_start >= 0)
+        last_fault_step = path->loop_start;
     for (int i = 0; i <= length; i++) {
-        (void)take_step(&replay, i);
+        (void)replay_step(&replay, i);
         step(context, &(struct explore_step){ .number = i,
                                               .now_us = replay.state.now_us,
                                               .heading = replay.heading,
                                               .event = replay.log.event,
-                                              .events = replay.log.count,
-                                              .calm = i == calm });
+                                              .event_count = replay.log.count,
+                                              .ends_faults = i == last_fault_step });
     }
 }
 
-/* Cuts a path on which terms rise without end where they have risen by RACE_TERMS since the last
- * fault: that is enough to show it. */
-static void cut_race(struct explore_path *path) {
+/* Cuts a path on which terms rise without end where they have risen by SHOWN_TERM_RISE since the
+ * last fault: that is enough to show it. */
+static void truncate_unbounded_terms(struct explore_path *path) {
     struct replay replay = { .path = path };
-    uint32_t calm_term = 0; /* the highest term after the last fault */
+    uint32_t term_after_faults = 0; /* the highest term after the last fault */
     for (int i = 0; i <= path->length; i++) {
-        const bool fault = take_step(&replay, i);
+        const bool fault = replay_step(&replay, i);
         uint32_t highest = 0;
 
         for (uint8_t node = 0; node < path->config.elect.nodes; node++) {
@@ -432,8 +437,8 @@ static void cut_race(struct explore_path *path) {
         }
 
         if (i == 0 || fault)
-            calm_term = highest;
-        if (highest >= calm_term + RACE_TERMS)
+            term_after_faults = highest;
+        if (highest >= term_after_faults + SHOWN_TERM_RISE)
             path->length = i;
     }
 }
@@ -447,46 +452,49 @@ void explore_shrink(struct explore_result *result, const struct search_limits *l
      * the last.  A walk comes from a ring that is too large for that: then the nodes go first. */
     struct explore_path *best = &result->path;
     const enum property property = best->violation.property;
-    const bool walked = best->walked;
-    struct search_limits brief = *limits;
-    brief.states_max = walked ? SHRINK_WALK_STATES : SHRINK_STATES_MAX;
-    brief.jobs = 1; /* the same path every time */
+    const bool is_from_walk = best->is_from_walk;
+    struct search_limits shrink_limits = *limits;
+    shrink_limits.states_max = is_from_walk ? SHRINK_WALK_STATES : SHRINK_STATES_MAX;
+    shrink_limits.jobs = 1; /* the same path every time */
 
     /* Each round lowers one value: a bound on faults or, with `bound` outside their range, the
      * number of nodes.  A search that was large is not repeated. */
-    for (int i = 0; i <= BOUND_COUNT && (walked || result->stats.states <= brief.states_max); i++) {
+    for (int i = 0;
+         i <= BOUND_COUNT && (is_from_walk || result->stats.states <= shrink_limits.states_max);
+         i++) {
         /* Start from the best path's bounds, less the faults that it left unused (only a walk
          * notes any), and judge only the violated property: `properties` has a bit for each. */
         struct explore_config config = best->config;
         for (int k = 0; k < BOUND_COUNT; k++)
-            config.bound[k] -= best->left[k];
+            config.bound[k] -= best->unused_faults[k];
         config.properties = UINT32_C(1) << property;
-        config.liveness = property_is_liveness(property);
+        config.checks_liveness = property_is_liveness(property);
 
         /* For a walk, the first round (bound = -1) is that of the nodes; else the last one is.
          * Values are tried from the lowest up, and the first that shows the violation is kept. */
-        const int bound = walked ? i - 1 : i;
+        const int bound = is_from_walk ? i - 1 : i;
         const bool nodes = bound < 0 || bound == BOUND_COUNT;
         uint8_t *value = nodes ? &config.elect.nodes : &config.bound[bound];
-        const int most = *value + (bound < 0); /* as many nodes, with only the faults it used */
-        for (*value = nodes ? NODES_MIN : 0; *value < most; ++*value) {
-            struct explore_result again;
+        const int upper_bound =
+            *value + (bound < 0); /* as many nodes, with only the faults it used */
+        for (*value = nodes ? NODES_MIN : 0; *value < upper_bound; ++*value) {
+            struct explore_result attempt_result;
             /* The timers depend on the number of nodes, so they are derived anew.  That fails if
              * one is too long to be packed. */
             if (!explore_configure(&config, EXPLORE_UNIT_US))
                 continue;
-            if (!explore_run(&config, &brief, &again) || !again.violated)
+            if (!explore_run(&config, &shrink_limits, &attempt_result) || !attempt_result.violated)
                 continue;
-            if (again.path.violation.property != property)
+            if (attempt_result.path.violation.property != property)
                 continue;
-            if (again.path.length > best->length)
+            if (attempt_result.path.length > best->length)
                 continue;
 
-            *best = again.path;
+            *best = attempt_result.path;
             break;
         }
     }
 
-    if (best->race)
-        cut_race(best);
+    if (best->has_unbounded_terms)
+        truncate_unbounded_terms(best);
 }

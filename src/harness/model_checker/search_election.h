@@ -18,23 +18,23 @@ enum { EXPLORE_PATH_MAX = 4096 };
 struct explore_path {
     struct explore_config config; /* explore_shrink() may lower its nodes and bounds */
     struct violation violation;
-    uint32_t start;
+    uint32_t initial_index;
     int length;
-    int loop;                  /* L1 (recovery): the moves from here on repeat for ever; or -1 */
-    bool race;                 /* L1 (recovery): terms rise without end */
-    bool walked;               /* found by a random walk: there may be a shorter one */
-    uint8_t left[BOUND_COUNT]; /* if so, the faults that it did not use */
+    int loop_start;           /* L1 (recovery): the moves from here on repeat for ever; or -1 */
+    bool has_unbounded_terms; /* L1 (recovery): terms rise without end */
+    bool is_from_walk;        /* found by a random walk: there may be a shorter one */
+    uint8_t unused_faults[BOUND_COUNT]; /* if so, the faults that it did not use */
     uint8_t move[EXPLORE_PATH_MAX];
 };
 
 struct explore_result {
     struct search_stats stats;
     struct explore_liveness {
-        bool judged;
-        uint64_t one_way; /* states that require a leader, but not that all acknowledge it */
-        uint64_t unsure;  /* from which a path leaves the bounds */
-        int ticks_max;    /* the longest recovery */
-        int bound_ticks;  /* what L1 (recovery) allows for it */
+        bool is_checked;
+        uint64_t one_way_states; /* states that require a leader, but not that all acknowledge it */
+        uint64_t undecided_states; /* from which a path leaves the bounds */
+        int ticks_max;             /* the longest recovery */
+        int bound_ticks;           /* what L1 (recovery) allows for it */
     } liveness;
     bool violated;
     struct explore_path path; /* if violated */
@@ -55,8 +55,8 @@ struct explore_step {
     int64_t now_us;
     const char *heading; /* what happens, in words */
     const struct event *event;
-    int events;
-    bool calm; /* the loop begins after this step; without a loop, it is the last fault */
+    int event_count;
+    bool ends_faults; /* the loop begins after this step; without a loop, it is the last fault */
 };
 
 /* Replays a path with all its events.  A loop is repeated beyond any bound on recovery.  `step` is

@@ -24,52 +24,54 @@
 /* A word is 0 at first, a frame's `low` while the state is on the stack, and then its result. */
 #define DONE (UINT32_C(1) << 31)
 enum {
-    UNSTABLE = 1 << 30,  /* can reach a leaderless state */
-    CAN_LEAVE = 1 << 29, /* can leave the bounds */
+    UNSTABLE = 1 << 30,        /* can reach a leaderless state */
+    CAN_EXIT_BOUNDS = 1 << 29, /* can leave the bounds */
     ON_CYCLE = 1 << 28,
-    QUEUED = 1 << 27,   /* by close_loop() */
+    QUEUED = 1 << 27,   /* by find_cycle() */
     TICKS = QUEUED - 1, /* the longest time until agreement lasts */
 };
 
 /* The word of a state: see DONE, above. */
-static uint32_t *word_of(const struct search *self, uint32_t state) {
+static uint32_t *status_of(const struct search *self, uint32_t state) {
     return search_at(self, ARRAY_SLOTS, state);
 }
 
-static const struct state_facts *facts_of(const struct search *self, uint32_t state) {
-    return search_at(self, ARRAY_FACTS, state);
+static const struct state_liveness *liveness_of(const struct search *self, uint32_t state) {
+    return search_at(self, ARRAY_LIVENESS, state);
 }
 
 /* One of a state's edges.  A single edge is kept in the facts themselves, several in ARRAY_EDGES.
  */
-static struct edge edge_of(const struct search *self, const struct state_facts *facts,
+static struct edge edge_of(const struct search *self, const struct state_liveness *liveness,
                            uint32_t index) {
-    if (facts->edges == 1)
-        return facts->edge;
-    return *(const struct edge *)search_at(self, ARRAY_EDGES, facts->edge.to + index);
+    if (liveness->edge_count == 1)
+        return liveness->edge;
+    return *(const struct edge *)search_at(self, ARRAY_EDGES, liveness->edge.to + index);
 }
 
-static struct stacked *frame_at(const struct search *self, uint32_t place) {
-    return search_at(self, ARRAY_FRAMES, place);
+static struct dfs_frame *frame_at(const struct search *self, uint32_t position) {
+    return search_at(self, ARRAY_FRAMES, position);
 }
 
-/* Puts a state on the stack at `place`, with the result that its own flags give.  caller is the
+/* Puts a state on the stack at `position`, with the result that its own flags give.  caller is the
  * place from which it was reached, or 0.  Returns false at a limit. */
-static bool push(struct search *self, uint32_t place, uint32_t state, uint32_t caller) {
-    const bool fits = place < self->blocks[ARRAY_FRAMES] * (BLOCK_BYTES / sizeof(struct stacked));
-    if (!fits && !search_grow(self, ARRAY_FRAMES, place + 1))
+static bool push(struct search *self, uint32_t position, uint32_t state, uint32_t caller) {
+    const bool fits =
+        position < self->block_count[ARRAY_FRAMES] * (BLOCK_BYTES / sizeof(struct dfs_frame));
+    if (!fits && !search_grow(self, ARRAY_FRAMES, position + 1))
         return false;
 
-    const uint8_t flags = facts_of(self, state)->flags;
+    const uint8_t flags = liveness_of(self, state)->flags;
     const uint32_t result = ((flags & STATE_LEADERLESS) != 0 ? UNSTABLE : 0) |
-                            ((flags & STATE_LEAVES) != 0 ? CAN_LEAVE : 0);
-    *frame_at(self, place) = (struct stacked){ state, caller, .low = place, .result = result };
+                            ((flags & STATE_EXITS_BOUNDS) != 0 ? CAN_EXIT_BOUNDS : 0);
+    *frame_at(self, position) =
+        (struct dfs_frame){ state, caller, .lowlink = position, .result = result };
     return true;
 }
 
 /* Stores the result of the states at these places, which are a strongly connected component:
  * what one of them can reach, all can.  Reports progress now and then. */
-static void complete(struct search *self, uint32_t first, uint32_t last) {
+static void finish_component(struct search *self, uint32_t first, uint32_t last) {
     uint32_t result = frame_at(self, first)->result;
     /* Only the flags are merged.  Several states make a cycle, whose time means nothing. */
     for (uint32_t i = first; i < last; i++)
@@ -79,8 +81,8 @@ static void complete(struct search *self, uint32_t first, uint32_t last) {
         result &= ~(uint32_t)TICKS;
 
     for (uint32_t i = first; i <= last; i++) {
-        *word_of(self, frame_at(self, i)->state) = DONE | result;
-        if (++self->stats.judged % POLL_STEPS == 0 && search_poll(self) &&
+        *status_of(self, frame_at(self, i)->state) = DONE | result;
+        if (++self->stats.liveness_checked % POLL_STEPS == 0 && search_poll(self) &&
             self->limits->progress != NULL)
             self->limits->progress(&self->stats);
     }
@@ -88,54 +90,54 @@ static void complete(struct search *self, uint32_t first, uint32_t last) {
 
 /* Gives a result to every state that can be reached from this one: Tarjan's algorithm, with a
  * stack of its own instead of recursion. */
-static void judge_from(struct search *self, uint32_t root) {
+static void visit_from(struct search *self, uint32_t root) {
     uint32_t top = 1; /* the last place that is in use */
-    /* `place` is the frame being worked on, and 0 once the root has returned.  A frame stays on
+    /* `position` is the frame being worked on, and 0 once the root has returned.  A frame stays on
      * the stack after it has returned, until its component is complete. */
-    for (uint32_t place = push(self, top, root, 0) ? top : 0; place != 0 && !self->stop;) {
-        struct stacked *frame = frame_at(self, place);
-        const struct state_facts *facts = facts_of(self, frame->state);
-        /* Publish `low` as the state's word, which marks it as on the stack.  `word` is then 0
+    for (uint32_t position = push(self, top, root, 0) ? top : 0; position != 0 && !self->stop;) {
+        struct dfs_frame *frame = frame_at(self, position);
+        const struct state_liveness *liveness = liveness_of(self, frame->state);
+        /* Publish `low` as the state's word, which marks it as on the stack.  `status` is then 0
          * after the loop only if an edge leads to an unvisited state. */
-        uint32_t word = *word_of(self, frame->state) = frame->low;
+        uint32_t status = *status_of(self, frame->state) = frame->lowlink;
         struct edge edge = { 0 };
 
-        for (; frame->edge < facts->edges; frame->edge++) {
-            edge = edge_of(self, facts, frame->edge);
-            word = *word_of(self, edge.to);
-            if (word == 0)
+        for (; frame->next_edge < liveness->edge_count; frame->next_edge++) {
+            edge = edge_of(self, liveness, frame->next_edge);
+            status = *status_of(self, edge.to);
+            if (status == 0)
                 break; /* this edge is looked at again afterwards */
             /* The edge leads to a state that is still on the stack, so it closes a cycle. */
-            if ((word & DONE) == 0) {
+            if ((status & DONE) == 0) {
                 frame->result |= ON_CYCLE;
-                if (word < frame->low)
-                    frame->low = word;
+                if (status < frame->lowlink)
+                    frame->lowlink = status;
                 continue;
             }
 
             /* The edge leads to a finished state: keep the longest time, and inherit its flags. */
-            const uint32_t ticks = (word + edge.ticks) & TICKS;
+            const uint32_t ticks = (status + edge.ticks) & TICKS;
             if (ticks > (frame->result & TICKS))
                 frame->result = (frame->result & ~(uint32_t)TICKS) | ticks;
-            frame->result |= word & (UNSTABLE | CAN_LEAVE);
+            frame->result |= status & (UNSTABLE | CAN_EXIT_BOUNDS);
         }
 
         /* Descend to the unvisited state.  If push() fails it has set `stop`, which ends the
          * loop. */
-        if (word == 0) {
-            if (push(self, ++top, edge.to, place))
-                place = top;
+        if (status == 0) {
+            if (push(self, ++top, edge.to, position))
+                position = top;
             continue;
         }
 
-        *word_of(self, frame->state) = frame->low;
+        *status_of(self, frame->state) = frame->lowlink;
         /* It reaches nothing below itself, so it and all above it are one component. */
-        if (frame->low == place) {
-            complete(self, place, top);
-            top = place - 1;
+        if (frame->lowlink == position) {
+            finish_component(self, position, top);
+            top = position - 1;
         }
 
-        place = frame->caller;
+        position = frame->caller;
     }
 }
 
@@ -146,20 +148,20 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
     uint32_t slowest = STATE_NONE;
     int excess = 0, tightest = 0;
 
-    for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
-        const struct state_facts *facts = facts_of(self, state);
-        const uint32_t word = *word_of(self, state);
-        stats->one_way += (facts->flags & STATE_ONE_WAY) != 0;
-        if ((word & UNSTABLE) == 0)
+    for (uint32_t state = 0; state < self->reserved[ARRAY_FINGERPRINTS]; state++) {
+        const struct state_liveness *liveness = liveness_of(self, state);
+        const uint32_t status = *status_of(self, state);
+        stats->one_way_states += (liveness->flags & STATE_ONE_WAY) != 0;
+        if ((status & UNSTABLE) == 0)
             continue;
 
         /* Its time is unknown, since some path from it was not explored to its end. */
-        if ((word & CAN_LEAVE) != 0) {
-            stats->unsure++;
+        if ((status & CAN_EXIT_BOUNDS) != 0) {
+            stats->undecided_states++;
             continue;
         }
 
-        const int ticks = (int)(word & TICKS), bound = facts->bound_ticks;
+        const int ticks = (int)(status & TICKS), bound = liveness->bound_ticks;
         if (ticks - bound > excess) {
             excess = ticks - bound;
             out->kind = LIVELOCK_SLOW;
@@ -184,11 +186,13 @@ static uint32_t find_slowest(const struct search *self, struct explore_liveness 
  * clearest example is a leaderless state near the start that returns to itself.
  * races: leaving the bounds without a fault counts as a livelock.  Sets out->kind if it finds a
  * state. */
-static uint32_t find_livelock(const struct search *self, bool races, struct livelock *out) {
+static uint32_t find_livelock(const struct search *self, bool reports_unbounded_terms,
+                              struct livelock *out) {
     uint32_t first = STATE_NONE;
-    for (uint32_t state = 0; state < self->taken[ARRAY_FINGERPRINTS]; state++) {
-        const bool loops = (*word_of(self, state) & (UNSTABLE | ON_CYCLE)) == (UNSTABLE | ON_CYCLE);
-        const uint8_t flags = facts_of(self, state)->flags;
+    for (uint32_t state = 0; state < self->reserved[ARRAY_FINGERPRINTS]; state++) {
+        const bool loops =
+            (*status_of(self, state) & (UNSTABLE | ON_CYCLE)) == (UNSTABLE | ON_CYCLE);
+        const uint8_t flags = liveness_of(self, state)->flags;
         if (loops && (flags & STATE_LEADERLESS) != 0) {
             out->kind = LIVELOCK_LEADERLESS;
             return state;
@@ -196,10 +200,11 @@ static uint32_t find_livelock(const struct search *self, bool races, struct live
 
         /* Otherwise the first state that loops or races is kept, while the search for a
          * leaderless one goes on. */
-        if (first != STATE_NONE || !(loops || (races && (flags & STATE_LEAVES) != 0)))
+        if (first != STATE_NONE ||
+            !(loops || (reports_unbounded_terms && (flags & STATE_EXITS_BOUNDS) != 0)))
             continue;
 
-        out->kind = loops ? LIVELOCK_UNSTABLE : LIVELOCK_RACE;
+        out->kind = loops ? LIVELOCK_UNSTABLE : LIVELOCK_UNBOUNDED_TERMS;
         first = state;
     }
 
@@ -210,18 +215,18 @@ static uint32_t find_livelock(const struct search *self, bool races, struct live
 
 /* Finds the shortest cycle through the state at place 1, breadth first, with the stack as its
  * queue.  Returns the place where the cycle ends, whose callers lead back, or 0 at a limit. */
-static uint32_t close_loop(struct search *self) {
+static uint32_t find_cycle(struct search *self) {
     /* The state is on a cycle of unstable states, so the queue cannot run out before it is met
      * again.  It is not marked as QUEUED at first, for that very reason. */
-    for (uint32_t place = 1, last = 1;; place++) {
-        const struct state_facts *facts = facts_of(self, frame_at(self, place)->state);
-        for (uint32_t i = 0; i < facts->edges; i++) {
-            const uint32_t to = edge_of(self, facts, i).to;
-            if ((*word_of(self, to) & (UNSTABLE | ON_CYCLE | QUEUED)) != (UNSTABLE | ON_CYCLE))
+    for (uint32_t position = 1, last = 1;; position++) {
+        const struct state_liveness *liveness = liveness_of(self, frame_at(self, position)->state);
+        for (uint32_t i = 0; i < liveness->edge_count; i++) {
+            const uint32_t to = edge_of(self, liveness, i).to;
+            if ((*status_of(self, to) & (UNSTABLE | ON_CYCLE | QUEUED)) != (UNSTABLE | ON_CYCLE))
                 continue;
 
-            *word_of(self, to) |= QUEUED;
-            if (!push(self, ++last, to, place))
+            *status_of(self, to) |= QUEUED;
+            if (!push(self, ++last, to, position))
                 return 0;
             if (to == frame_at(self, 1)->state)
                 return last;
@@ -232,45 +237,45 @@ static uint32_t close_loop(struct search *self) {
 /* Pushes the slowest path from the state at place 1 to lasting agreement: at each state it takes
  * the edge that accounts for all its time.  Returns the last place, or 0 at a limit. */
 static uint32_t follow_slowest(struct search *self) {
-    uint32_t place = 1, state = frame_at(self, 1)->state;
-    for (uint32_t i = 0; (*word_of(self, state) & UNSTABLE) != 0;) {
+    uint32_t position = 1, state = frame_at(self, 1)->state;
+    for (uint32_t i = 0; (*status_of(self, state) & UNSTABLE) != 0;) {
         /* No edge accounts for its time, as when it has none: the path ends here. */
-        if (i == facts_of(self, state)->edges)
+        if (i == liveness_of(self, state)->edge_count)
             break;
 
-        const struct edge edge = edge_of(self, facts_of(self, state), i++);
+        const struct edge edge = edge_of(self, liveness_of(self, state), i++);
         /* Skip the edge unless its ticks and the time from its end add up to this state's time. */
-        if (((*word_of(self, edge.to) + edge.ticks - *word_of(self, state)) & TICKS) != 0)
+        if (((*status_of(self, edge.to) + edge.ticks - *status_of(self, state)) & TICKS) != 0)
             continue;
-        if (!push(self, place + 1, edge.to, place))
+        if (!push(self, position + 1, edge.to, position))
             return 0;
 
         state = edge.to;
-        place++;
+        position++;
         i = 0;
     }
 
-    return place;
+    return position;
 }
 
 /* Builds the counterexample: the path to the state, and from there round its cycle or along its
  * slowest recovery, as out->kind says.  Returns false at a limit, or if memory runs out. */
-static bool follow(struct search *self, uint32_t state, struct livelock *out) {
+static bool build_counterexample(struct search *self, uint32_t state, struct livelock *out) {
     struct search_path *path = &out->path;
     if (!search_path(self, state, path) || !push(self, 1, state, 0))
         return false;
 
-    /* The steps from `calm` on are fault-free, and those from `loop` on repeat.  A race needs no
-     * more steps: this state leaves the bounds. */
-    out->calm = path->length;
-    if (out->kind == LIVELOCK_RACE)
+    /* The steps from `fault_free_from` on are fault-free, and those from `loop_start` on repeat.  A
+     * race needs no more steps: this state leaves the bounds. */
+    out->fault_free_from = path->length;
+    if (out->kind == LIVELOCK_UNBOUNDED_TERMS)
         return true;
     if (out->kind != LIVELOCK_SLOW)
-        out->loop = (int)out->calm;
+        out->loop_start = (int)out->fault_free_from;
 
     /* The further steps are the frames from `end` back to place 1, by their callers.  They are
      * counted, and then their fingerprints are appended from the last to the first. */
-    const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : close_loop(self);
+    const uint32_t end = out->kind == LIVELOCK_SLOW ? follow_slowest(self) : find_cycle(self);
     for (uint32_t at = end; at > 1; at = frame_at(self, at)->caller)
         path->length++;
 
@@ -284,30 +289,31 @@ static bool follow(struct search *self, uint32_t state, struct livelock *out) {
     return end != 0;
 }
 
-void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
-                     struct livelock *out) {
+void search_liveness(struct search *self, bool reports_unbounded_terms,
+                     struct explore_liveness *stats, struct livelock *out) {
     /* loop = -1: nothing repeats.  The table's slots are cleared to serve as the words. */
-    *out = (struct livelock){ .loop = -1 };
-    for (uint32_t i = 0; i < self->blocks[ARRAY_SLOTS]; i++)
+    *out = (struct livelock){ .loop_start = -1 };
+    for (uint32_t i = 0; i < self->block_count[ARRAY_SLOTS]; i++)
         memset(self->block[ARRAY_SLOTS][i], 0, BLOCK_BYTES);
 
     /* most moves lead to a later state, so from the end the stack stays low */
-    for (uint32_t state = self->taken[ARRAY_FINGERPRINTS]; state-- > 0 && !self->stop;) {
-        if (*word_of(self, state) == 0)
-            judge_from(self, state);
+    for (uint32_t state = self->reserved[ARRAY_FINGERPRINTS]; state-- > 0 && !self->stop;) {
+        if (*status_of(self, state) == 0)
+            visit_from(self, state);
     }
 
     if (self->stop)
         return;
 
     const uint32_t slowest = find_slowest(self, stats, out);
-    const uint32_t stuck = find_livelock(self, races, out);
+    const uint32_t stuck = find_livelock(self, reports_unbounded_terms, out);
     const uint32_t worst = stuck != STATE_NONE ? stuck : slowest;
     if (worst != STATE_NONE)
-        stats->bound_ticks = facts_of(self, worst)->bound_ticks;
+        stats->bound_ticks = liveness_of(self, worst)->bound_ticks;
 
-    stats->judged = out->kind == LIVELOCK_NONE || follow(self, worst, out);
-    /* follow() has failed without reaching a limit of the search, so an allocation has failed. */
-    if (!stats->judged && !self->stop)
+    stats->is_checked = out->kind == LIVELOCK_NONE || build_counterexample(self, worst, out);
+    /* build_counterexample() has failed without reaching a limit of the search, so an allocation
+     * has failed. */
+    if (!stats->is_checked && !self->stop)
         self->stats.limit = LIMIT_MEMORY;
 }

@@ -12,17 +12,17 @@
 struct livelock {
     enum {
         LIVELOCK_NONE,
-        LIVELOCK_SLOW,       /* recovery takes longer than its bound */
-        LIVELOCK_RACE,       /* a fault-free path leaves the bounds */
-        LIVELOCK_LEADERLESS, /* a cycle through a state without a leader */
-        LIVELOCK_UNSTABLE,   /* a cycle after which agreement can still be lost */
+        LIVELOCK_SLOW,            /* recovery takes longer than its bound */
+        LIVELOCK_UNBOUNDED_TERMS, /* a fault-free path leaves the bounds */
+        LIVELOCK_LEADERLESS,      /* a cycle through a state without a leader */
+        LIVELOCK_UNSTABLE,        /* a cycle after which agreement can still be lost */
     } kind;
-    struct search_path path; /* the caller frees its fingerprints, whatever the kind */
-    uint32_t calm;           /* the steps from here on are fault-free */
-    int loop;                /* those from here on repeat; -1: none */
+    struct search_path path;  /* the caller frees its fingerprints, whatever the kind */
+    uint32_t fault_free_from; /* the steps from here on are fault-free */
+    int loop_start;           /* those from here on repeat; -1: none */
 };
 
-/* Judges L1 (recovery) after a complete search with keep_edges.  races: leaving the bounds is a
+/* Judges L1 (recovery) after a complete search with records_edges.  races: leaving the bounds is a
  * livelock.  At a limit it judges nothing, and sets self->stats.limit. */
-void search_liveness(struct search *self, bool races, struct explore_liveness *stats,
-                     struct livelock *out);
+void search_liveness(struct search *self, bool reports_unbounded_terms,
+                     struct explore_liveness *stats, struct livelock *out);

@@ -31,81 +31,82 @@
 /* Does the node hold an unexpired lease, by its own clock?  A dead node is a follower, and so
  * holds none. */
 static bool holds_lease(const struct explore_state *state, uint8_t node) {
-    return elect_leads(&state->node[node].elect, local_us(state, node));
+    return elect_is_leader(&state->node[node].elect, local_us(state, node));
 }
 
 /* ---- safety ---- */
 
 /* Tells the judge that a heartbeat which exists was sent by its origin, as S6 (known leader)
- * asks.  explore_forges() holds every step to that. */
-static void resume_heartbeat(struct judge_safety *judge, const struct message *message) {
+ * asks.  explore_forges_heartbeat() holds every step to that. */
+static void restore_heartbeat(struct safety_checker *checker, const struct message *message) {
     if (message->kind != MESSAGE_HEARTBEAT)
         return;
-    term_set_add(&judge->node[message->origin].announced, message->term);
+    term_set_add(&checker->node[message->origin].heartbeat_terms, message->term);
 }
 
-void state_judge_resume(struct judge_safety *judge, const struct explore_state *state) {
+void state_checker_restore(struct safety_checker *checker, const struct explore_state *state) {
     const struct elect_config *config = &state->config->elect;
     const struct grants *grants = &state->grants;
-    const bool listed = config->policy == QUORUM_ACTIVE;
+    const bool uses_active_list = config->policy == QUORUM_ACTIVE;
     /* Only the part of the judge that a ring of this size uses is cleared.  Without an active
      * list all nodes are members, and the membership stays at its first version. */
-    memset(judge, 0, judge_safety_bytes(config->nodes));
-    judge->nodes = config->nodes;
-    judge->policy = config->policy;
-    judge->members = listed ? state->active.members : set_all(config->nodes);
-    judge->version = listed ? state->active.version : 1;
-    judge->granted_term = grants->highest_term;
-    judge->granted_node = grants->highest_node;
+    memset(checker, 0, safety_checker_bytes(config->nodes));
+    checker->nodes = config->nodes;
+    checker->policy = config->policy;
+    checker->members = uses_active_list ? state->active.members : set_all(config->nodes);
+    checker->version = uses_active_list ? state->active.version : 1;
+    checker->granted_term = grants->highest_term;
+    checker->granted_node = grants->highest_node;
 
     /* a node that is granted a lease writes at once, so the fence is at least its term */
-    judge->fence_node = grants->highest_node;
-    judge->fence =
-        state->fence.highest > grants->highest_term ? state->fence.highest : grants->highest_term;
+    checker->fence_node = grants->highest_node;
+    checker->fence_token = state->fence.highest_token > grants->highest_term
+                               ? state->fence.highest_token
+                               : grants->highest_term;
 
     for (uint8_t at = 0; at < config->nodes; at++) {
         const struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
-        struct judged_node *judged = &judge->node[at];
-        judged->term = elect->hard_state.term;
-        judged->voted = elect->hard_state.voted;
-        judged->bound_to = elect->hard_state.voted;
-        judged->vote_until_us = node_clock_cluster(&node->clock, elect->vote_until_us);
-        judged->members = node->members;
-        judged->lease_us = TIME_PAST;
+        struct safety_checker_node *checked_node = &checker->node[at];
+        checked_node->term = elect->hard_state.term;
+        checked_node->vote = elect->hard_state.voted_for;
+        checked_node->last_voted_for = elect->hard_state.voted_for;
+        checked_node->vote_until_us = node_clock_cluster(&node->clock, elect->vote_until_us);
+        checked_node->members = node->members;
+        checked_node->lease_us = TIME_PAST;
 
         if (holds_lease(state, at)) {
-            judged->lease_us = node_clock_cluster(&node->clock, elect->lease_us);
-            judged->lease_term = elect->lease_term;
+            checked_node->lease_us = node_clock_cluster(&node->clock, elect->lease_until_us);
+            checked_node->lease_term = elect->lease_term;
         }
 
-        if (node->holds_write)
-            term_set_add(&judged->worked, node->write_term);
+        if (node->has_pending_write)
+            term_set_add(&checked_node->write_terms, node->write_term);
         /* `voters` is who has voted for this node in its current term; the loop ends after the
          * last. */
         for (uint8_t voter = 0; node->voters.bits >> voter != 0; voter++) {
             if (!set_has(node->voters, voter))
                 continue;
-            term_set_add(&judge->node[voter].voted_for[at], elect->hard_state.term);
+            term_set_add(&checker->node[voter].vote_terms[at], elect->hard_state.term);
         }
 
-        for (int i = 0; i < elect->waiting_count; i++)
-            resume_heartbeat(judge, &elect->waiting[i].message);
+        for (int i = 0; i < elect->pending_hop_count; i++)
+            restore_heartbeat(checker, &elect->pending_hops[i].message);
     }
 
     for (int i = 0; i < state->flight_count; i++)
-        resume_heartbeat(judge, &state->flight[i].message);
+        restore_heartbeat(checker, &state->flight[i].message);
     for (int i = 0; i < grants->count; i++)
-        term_set_add(&judge->node[grants->v[i].node].led, grants->v[i].term);
+        term_set_add(&checker->node[grants->v[i].node].led_terms, grants->v[i].term);
 }
 
 /* Can another node still be granted this term, or an older one? */
-static bool is_term_open(const struct explore_state *state, uint32_t term, uint8_t node) {
+static bool is_term_contestable(const struct explore_state *state, uint32_t term, uint8_t node) {
     const struct elect_config *config = &state->config->elect;
     /* With either of these rules broken, a node's term may fall, so no term is ever closed. */
-    if (rule_broken(config->broken, RULE_STABLE_STORAGE))
+    if (rule_is_broken(config->broken, RULE_STABLE_STORAGE))
         return true;
-    if (rule_broken(config->broken, RULE_TERM_ORDER))
+    if (rule_is_broken(config->broken, RULE_TERM_ORDER))
         return true;
 
     for (uint8_t i = 0; i < config->nodes; i++) {
@@ -120,32 +121,32 @@ static bool is_term_open(const struct explore_state *state, uint32_t term, uint8
 }
 
 /* Copies into the state what the judge knows and the nodes do not. */
-static void remember(const struct judge_safety *judge, struct explore_state *state) {
+static void save_history(const struct safety_checker *checker, struct explore_state *state) {
     struct grants *grants = &state->grants;
     grants->count = 0;
-    for (uint8_t at = 0; at < judge->nodes; at++) {
+    for (uint8_t at = 0; at < checker->nodes; at++) {
         struct explore_node *node = &state->node[at];
         const struct elect *elect = &node->elect;
         /* Only a running lease has a membership that it was counted by, and only a candidate or
          * leader has voters.  Clearing the rest makes more states equal. */
-        node->members = holds_lease(state, at) ? judge->node[at].members : SET_EMPTY;
+        node->members = holds_lease(state, at) ? checker->node[at].members : SET_EMPTY;
         node->voters = SET_EMPTY;
 
-        for (uint8_t i = 0; elect->role != ROLE_FOLLOWER && i < judge->nodes; i++) {
-            if (!term_set_has(&judge->node[i].voted_for[at], elect->hard_state.term))
+        for (uint8_t i = 0; elect->role != ROLE_FOLLOWER && i < checker->nodes; i++) {
+            if (!term_set_has(&checker->node[i].vote_terms[at], elect->hard_state.term))
                 continue;
             node->voters = set_with(node->voters, i);
         }
 
         /* A grant is forgotten when nothing can conflict with it; but not while its leader may
          * renew it, because that is not a new grant. */
-        const struct term_set led = judge->node[at].led;
+        const struct term_set led = checker->node[at].led_terms;
 
-        /* Bit `back` of the set's mask stands for the term that is so far below its top. */
-        for (uint32_t back = 0; back < 64 && led.mask >> back != 0; back++) {
-            const uint32_t term = led.top - back;
+        /* Bit `age` of the set's mask stands for the term that is so far below its top. */
+        for (uint32_t age = 0; age < 64 && led.mask >> age != 0; age++) {
+            const uint32_t term = led.top - age;
             const bool renews = elect->role == ROLE_LEADER && elect->hard_state.term == term;
-            if ((led.mask >> back & 1) == 0 || !(renews || is_term_open(state, term, at)))
+            if ((led.mask >> age & 1) == 0 || !(renews || is_term_contestable(state, term, at)))
                 continue;
 
             /* A state with more grants than it can hold is marked as unusable. */
@@ -160,32 +161,34 @@ static void remember(const struct judge_safety *judge, struct explore_state *sta
 
     /* The highest grant, too, is kept only while another node could conflict with it.  Without a
      * quorum policy, grants need not come in the order of their terms. */
-    const bool open = judge->policy != QUORUM_NONE &&
-                      is_term_open(state, judge->granted_term, judge->granted_node);
-    grants->highest_term = open ? judge->granted_term : 0;
-    grants->highest_node = open ? judge->granted_node : NODE_NONE;
+    const bool is_contestable =
+        checker->policy != QUORUM_NONE &&
+        is_term_contestable(state, checker->granted_term, checker->granted_node);
+    grants->highest_term = is_contestable ? checker->granted_term : 0;
+    grants->highest_node = is_contestable ? checker->granted_node : NODE_NONE;
 }
 
-bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
-                      const struct move_log *log, struct violation *out) {
+bool state_checker_check_move(struct safety_checker *checker, struct explore_state *state,
+                              const struct move_log *log, struct violation *out) {
     struct violations found;
     found.count = 0;
     for (int i = 0; i < log->count; i++)
-        judge_safety_event(judge, &log->event[i], &found);
+        safety_checker_event(checker, &log->event[i], &found);
     /* A forged heartbeat has no event of its own: the step that sent it has set this flag. */
-    if (log->forged) {
+    if (log->has_forged_heartbeat) {
         found.t_us = state->now_us;
-        violations_add(&found, PROPERTY_S6,
+        violations_add(&found, PROPERTY_KNOWN_LEADER,
                        "a node passes on a heartbeat that its leader has not sent");
     }
 
-    remember(judge, state);
+    save_history(checker, state);
     for (int i = 0; i < found.count; i++) {
-        if (!explore_judges(state->config, found.v[i].property))
+        if (!explore_checks_property(state->config, found.items[i].property))
             continue;
-        if (!property_applies(found.v[i].property, &subject_builtin, state->config->elect.policy))
+        if (!property_applies(found.items[i].property, &subject_builtin,
+                              state->config->elect.policy))
             continue;
-        *out = found.v[i];
+        *out = found.items[i];
         return true;
     }
 
@@ -196,23 +199,23 @@ bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
 
 /* The awake nodes that are connected to `node`, if they are cleanly cut off from all other awake
  * nodes; else the empty set. */
-static struct node_set island_of(const struct explore_state *state, struct node_set awake,
-                                 uint8_t node) {
-    const struct node_set island = set_minus(awake, state->blocked[node]);
+static struct node_set component_of(const struct explore_state *state, struct node_set running,
+                                    uint8_t node) {
+    const struct node_set component = set_minus(running, state->blocked[node]);
     /* Every node inside must reach exactly the island, and no node outside may reach into it. */
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
-        if (!set_has(awake, i))
+        if (!set_has(running, i))
             continue;
 
-        const struct node_set reached = set_minus(awake, state->blocked[i]);
-        const bool inside = set_has(island, i);
-        if (inside && !set_equal(reached, island))
+        const struct node_set reached = set_minus(running, state->blocked[i]);
+        const bool inside = set_has(component, i);
+        if (inside && !set_equal(reached, component))
             return SET_EMPTY;
-        if (!inside && !set_is_empty(set_and(reached, island)))
+        if (!inside && !set_is_empty(set_intersect(reached, component)))
             return SET_EMPTY;
     }
 
-    return island;
+    return component;
 }
 
 /* Do all these nodes acknowledge the leader? */
@@ -221,25 +224,25 @@ static bool is_acknowledged(const struct explore_state *state, uint8_t leader,
     for (uint8_t i = 0; i < state->config->elect.nodes; i++) {
         if (!set_has(among, i))
             continue;
-        if (!elect_acknowledges(&state->node[i].elect, leader, local_us(state, i)))
+        if (!elect_accepts_leader(&state->node[i].elect, leader, local_us(state, i)))
             return false;
     }
 
     return true;
 }
 
-enum agreement state_judge_agreement(const struct explore_state *state) {
+enum agreement state_checker_agreement(const struct explore_state *state) {
     const enum quorum_policy policy = state->config->elect.policy;
     const uint8_t nodes = state->config->elect.nodes;
-    struct node_set members = set_all(nodes), awake = SET_EMPTY, leaders = SET_EMPTY;
+    struct node_set members = set_all(nodes), running = SET_EMPTY, leaders = SET_EMPTY;
     if (policy == QUORUM_ACTIVE) { /* the list as it will be after its pending changes */
-        members = set_minus(state->active.members, active_leaving(&state->active));
-        members = set_or(members, active_joining(&state->active));
+        members = set_minus(state->active.members, membership_leaving(&state->active));
+        members = set_union(members, membership_joining(&state->active));
     }
 
     for (uint8_t i = 0; i < nodes; i++) {
-        if (state->node[i].life == LIFE_UP)
-            awake = set_with(awake, i);
+        if (state->node[i].status == EXPLORE_NODE_UP)
+            running = set_with(running, i);
         if (holds_lease(state, i))
             leaders = set_with(leaders, i);
     }
@@ -247,14 +250,15 @@ enum agreement state_judge_agreement(const struct explore_state *state) {
     /* The first island with a quorum of the members decides.  Its leader must be one of its
      * nodes. */
     for (uint8_t i = 0; i < nodes; i++) {
-        const struct node_set island = set_has(awake, i) ? island_of(state, awake, i) : SET_EMPTY;
-        if (set_is_empty(island) || !quorum_holds(policy, nodes, members, island))
+        const struct node_set component =
+            set_has(running, i) ? component_of(state, running, i) : SET_EMPTY;
+        if (set_is_empty(component) || !quorum_reached(policy, nodes, members, component))
             continue;
 
         for (uint8_t leader = 0; leader < nodes; leader++) {
-            if (!set_has(set_and(island, leaders), leader))
+            if (!set_has(set_intersect(component, leaders), leader))
                 continue;
-            if (is_acknowledged(state, leader, island))
+            if (is_acknowledged(state, leader, component))
                 return AGREEMENT_REACHED;
         }
 
@@ -262,7 +266,7 @@ enum agreement state_judge_agreement(const struct explore_state *state) {
     }
 
     /* Do some awake nodes make a quorum and all reach each other both ways? */
-    if (!quorum_is_connected(policy, nodes, members, awake, state->blocked))
+    if (!quorum_is_connected(policy, nodes, members, running, state->blocked))
         return AGREEMENT_NOT_REQUIRED;
 
     return set_is_empty(leaders) ? LEADER_MISSING : LEADER_PRESENT;
@@ -273,7 +277,7 @@ static bool is_handing_over(const struct explore_state *state) {
     const struct elect_config *config = &state->config->elect;
     const struct flight *flight = &state->flight[0];
     const struct message *release = &flight->message;
-    if (state->flight_count != 1 || flight->late)
+    if (state->flight_count != 1 || flight->is_late)
         return false;
     /* The only message must be the resigned leader's resignation, on its first hop. */
     if (release->kind != MESSAGE_RESIGNATION || release->from != release->origin)
@@ -282,32 +286,32 @@ static bool is_handing_over(const struct explore_state *state) {
         return false; /* not the first attempt */
     for (uint8_t i = 0; i < config->nodes; i++) {
         const struct explore_node *node = &state->node[i];
-        if (node->life != LIFE_UP || !set_is_empty(state->blocked[i]))
+        if (node->status != EXPLORE_NODE_UP || !set_is_empty(state->blocked[i]))
             return false;
         /* The only wait must be the leader's, for the acknowledgement of that hop. */
-        if (node->elect.waiting_count != (i == release->origin ? 1 : 0))
+        if (node->elect.pending_hop_count != (i == release->origin ? 1 : 0))
             return false;
     }
 
     return is_acknowledged(state, release->origin, set_all(config->nodes));
 }
 
-int state_judge_bound_ticks(const struct explore_state *state) {
+int state_checker_recovery_ticks(const struct explore_state *state) {
     const struct timers *timers = &state->config->elect.timers;
     const int64_t tick_us = state->config->tick_us, slow = PPM_PER_ONE - timers->drift_ppm;
     int64_t bound_us =
-        is_handing_over(state) ? timers_hand_over_us(timers) : timers_recovery_us(timers);
+        is_handing_over(state) ? timers_handover_us(timers) : timers_recovery_us(timers);
 
     const struct node_set all = set_all(state->config->elect.nodes);
     /* As in a trace, cuts that do not split the ring cleanly may split the votes once.  Only
      * cuts of single links (BOUND_CUTS) can be like that; the test is whether node 0 lies in an
      * island. */
-    if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(island_of(state, all, 0)))
-        bound_us = timers_half_connected_recovery_us(timers);
+    if (state->config->bound[BOUND_CUTS] > 0 && set_is_empty(component_of(state, all, 0)))
+        bound_us = timers_partial_partition_recovery_us(timers);
     if (state->config->elect.policy == QUORUM_ACTIVE) { /* the list may still have to change */
         bound_us += state->active.pending_count * timers_membership_delay_us(timers);
-        if (!set_is_empty(active_joining(&state->active)))
-            bound_us += timers_join_us(timers);
+        if (!set_is_empty(membership_joining(&state->active)))
+            bound_us += timers_join_delay_us(timers);
     }
 
     /* The slowest clock counts `slow` microseconds in a million.  Both divisions round up. */

@@ -9,12 +9,12 @@
 #include "core/checker/violations.h"
 
 /* No state holds a judge.  This rebuilds one that has seen everything up to the state. */
-void state_judge_resume(struct judge_safety *judge, const struct explore_state *state);
+void state_checker_restore(struct safety_checker *checker, const struct explore_state *state);
 
 /* Judges a move with a judge from before it, and stores in the state what the judge must remember.
  * True: one of config->properties is violated, as *out says. */
-bool state_judge_move(struct judge_safety *judge, struct explore_state *state,
-                      const struct move_log *log, struct violation *out);
+bool state_checker_check_move(struct safety_checker *checker, struct explore_state *state,
+                              const struct move_log *log, struct violation *out);
 
 enum agreement {
     AGREEMENT_NOT_REQUIRED, /* no quorum is connected */
@@ -27,9 +27,9 @@ enum agreement {
 };
 
 /* Says whether L1 (recovery) requires a leader in this state, and whether there is one. */
-enum agreement state_judge_agreement(const struct explore_state *state);
+enum agreement state_checker_agreement(const struct explore_state *state);
 
 /* The time that L1 (recovery) allows from this state, in ticks, rounded up.  It is less during a
  * clean handover, and more with one-way cuts or pending changes of the active list.  It is
  * stretched for the slowest clock. */
-int state_judge_bound_ticks(const struct explore_state *state);
+int state_checker_recovery_ticks(const struct explore_state *state);

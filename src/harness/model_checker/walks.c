@@ -25,9 +25,9 @@
 
 enum {
     WALK_STEPS_MAX = 600,
-    SHARE = 64,          /* transitions of the search for each step of a walk */
-    AHEAD_MIN = 1 << 20, /* transitions: a search with fewer answers soon enough by itself */
-    AHEAD_MAX = 1 << 25, /* walks get no further ahead of the search: half a second */
+    TRANSITIONS_PER_STEP = 64, /* transitions of the search for each step of a walk */
+    AHEAD_MIN = 1 << 20,       /* transitions: a search with fewer answers soon enough by itself */
+    AHEAD_MAX = 1 << 25,       /* walks get no further ahead of the search: half a second */
 };
 #define REPAIRS (1u << MOVE_REVIVE | 1u << MOVE_RESUME | 1u << MOVE_HEAL)
 
@@ -57,35 +57,35 @@ static uint8_t choose_move(struct rng *rng, const struct move *moves, int count,
 /* L1 (recovery) along one path: the bound that ends first, of all states since the last fault. */
 struct recovery {
     int64_t from_us, until_us;
-    int64_t missed_us; /* the last moment without agreement */
+    int64_t last_disagreement_us; /* the last moment without agreement */
 };
 
-/* Updates the deadline of recovery after a move; `fault` says that the move was one, which
+/* Updates the deadline of recovery after a move; `is_fault` says that the move was one, which
  * starts it anew.  Returns true, with the violation in *out, if agreement is missing after the
  * deadline. */
-static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool fault,
+static bool is_too_slow(struct recovery *self, const struct explore_state *state, bool is_fault,
                         struct violation *out) {
     const int64_t now_us = state->now_us, tick_us = state->config->tick_us;
-    const int64_t until_us = now_us + state_judge_bound_ticks(state) * tick_us;
-    if (fault || until_us < self->until_us)
+    const int64_t until_us = now_us + state_checker_recovery_ticks(state) * tick_us;
+    if (is_fault || until_us < self->until_us)
         *self = (struct recovery){ now_us, until_us, now_us };
     /* The two values mean that a quorum is connected but has no agreed leader, or, amid one-way
      * cuts, no leader at all. */
-    const enum agreement agreement = state_judge_agreement(state);
+    const enum agreement agreement = state_checker_agreement(state);
     if (agreement != AGREEMENT_MISSING && agreement != LEADER_MISSING)
         return false;
 
-    self->missed_us = now_us;
+    self->last_disagreement_us = now_us;
     if (now_us <= self->until_us)
         return false;
 
     struct violations violations = { 0 };
     (void)violations_add(
-        &violations, PROPERTY_L1,
+        &violations, PROPERTY_RECOVERY,
         "without any further fault agreement is still missing after %d ticks; the bound is %d",
         (int)((now_us - self->from_us) / tick_us),
         (int)((self->until_us - self->from_us) / tick_us));
-    *out = violations.v[0];
+    *out = violations.items[0];
     return true;
 }
 
@@ -97,49 +97,50 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     struct explore_state state;
     struct move_log log;
     /* Only the events that the judge needs are logged. */
-    log.complete = false;
-    path->start = rng_below(rng, (uint32_t)explore_starts(config));
-    explore_start(&state, config, path->start, &log);
+    log.logs_all = false;
+    path->initial_index = rng_below(rng, (uint32_t)explore_initial_state_count(config));
+    explore_initial_state(&state, config, path->initial_index, &log);
     reduce_normalize(&state);
 
     /* Each kind of fault is in this walk with a chance of one half; repairs always are.  The
      * numbers for pauses here and below are only a choice of how to spread the faults. */
     struct recovery recovery = { .until_us = TIME_NEVER };
     uint32_t kinds = (uint32_t)rng_next(rng) | REPAIRS;
-    int pause = (int)rng_below(rng, 40); /* steps until the next fault */
-    for (path->length = 0; path->length < steps_max; pause--) {
+    int quiet_steps = (int)rng_below(rng, 40); /* steps until the next fault */
+    for (path->length = 0; path->length < steps_max; quiet_steps--) {
         /* A ring at rest ends the walk if no more faults may come, or if the pause is over and
          * none was possible: a fault would have begun a new pause. */
-        const bool rests = state.now_us - recovery.missed_us > config->elect.timers.vote_timeout_us;
-        if (rests && (pause < 0 || kinds == 0))
+        const bool is_quiescent =
+            state.now_us - recovery.last_disagreement_us > config->elect.timers.vote_timeout_us;
+        if (is_quiescent && (quiet_steps < 0 || kinds == 0))
             break;
 
         struct move moves[MOVES_MAX];
-        struct judge_safety judge;
+        struct safety_checker checker;
         uint8_t packed[PACK_BYTES_MAX];
-        const int count = explore_moves(&state, moves);
-        const uint8_t at = choose_move(rng, moves, count, pause > 0 ? 0 : kinds);
+        const int count = explore_enabled_moves(&state, moves);
+        const uint8_t at = choose_move(rng, moves, count, quiet_steps > 0 ? 0 : kinds);
         path->move[path->length++] = at;
         /* The judge is rebuilt from the state before each move.  The faults that stay unused are
          * noted for shrinking the path. */
-        state_judge_resume(&judge, &state);
+        state_checker_restore(&checker, &state);
         explore_apply(&state, moves[at], &log);
-        memcpy(path->left, state.left, sizeof path->left);
-        if (state_judge_move(&judge, &state, &log, &path->violation))
+        memcpy(path->unused_faults, state.faults_left, sizeof path->unused_faults);
+        if (state_checker_check_move(&checker, &state, &log, &path->violation))
             return true;
 
         reduce_normalize(&state);
         if (pack_state(&state, packed) == 0)
             break; /* beyond the bounds */
-        const bool fault = moves[at].kind >= MOVE_FIRST_FAULT;
-        if (config->liveness && is_too_slow(&recovery, &state, fault, &path->violation))
+        const bool is_fault = moves[at].kind >= MOVE_FIRST_FAULT;
+        if (config->checks_liveness && is_too_slow(&recovery, &state, is_fault, &path->violation))
             return true;
         if (moves[at].kind <= MOVE_TICK_LATE)
             continue;
 
         /* After a fault or a repair comes a pause of up to 2, 4, 8, 16 or 32 steps. */
-        recovery.missed_us = state.now_us;
-        pause = 1 + (int)rng_below(rng, 2u << rng_below(rng, 5));
+        recovery.last_disagreement_us = state.now_us;
+        quiet_steps = 1 + (int)rng_below(rng, 2u << rng_below(rng, 5));
         if (rng_below(rng, 8) == 0)
             kinds = 0; /* what is broken now stays so */
     }
@@ -147,7 +148,7 @@ static bool walk(struct rng *rng, struct explore_path *path, int steps_max) {
     return false;
 }
 
-bool walks_scout(void *context, const struct search_stats *stats) {
+bool walks_simulate(void *context, const struct search_stats *stats) {
     struct walks *self = context;
     struct explore_result *result = self->result;
 
@@ -162,8 +163,10 @@ bool walks_scout(void *context, const struct search_stats *stats) {
 
     self->transitions = stats->transitions;
 
-    struct explore_path path = { .config = result->path.config, .loop = -1, .walked = true };
-    while (ahead >= AHEAD_MIN && (double)self->steps * SHARE < ahead &&
+    struct explore_path path = { .config = result->path.config,
+                                 .loop_start = -1,
+                                 .is_from_walk = true };
+    while (ahead >= AHEAD_MIN && (double)self->steps * TRANSITIONS_PER_STEP < ahead &&
            (self->interrupted == NULL || !self->interrupted())) {
         const bool first = !result->violated;
         const bool found =

@@ -18,4 +18,4 @@ struct walks {
 /* A model's `scout`: walks as far as the growth of the search warrants.  `walks` is a struct walks.
  * Returns true when it finds the first violation.  Once one has found a violation, only shorter
  * ones are tried. */
-bool walks_scout(void *walks, const struct search_stats *stats);
+bool walks_simulate(void *walks, const struct search_stats *stats);

@@ -57,7 +57,7 @@ uint16_t cache_fail(struct cache *self, enum err err, const char *text) {
     return 0;
 }
 
-void *cache_allocated(struct cache *self, void *memory) {
+void *cache_check_allocation(struct cache *self, void *memory) {
     if (memory == NULL)
         cache_fail(self, ERR_NO_MEMORY, NULL);
     return memory;
@@ -87,19 +87,19 @@ uint32_t cache_index_add(struct cache *self, struct index *index, uint64_t key, 
 
 /* Frees what a step owns, but not the step itself. */
 static void free_step(struct step *step) {
-    if (!step->shares_answer)
-        answer_free(&step->answer);
+    if (!step->shares_response)
+        response_free(&step->response);
     free(step->outcome);
-    free(step->exit);
+    free(step->exit_description);
 }
 
 void cache_close(struct cache *self) {
     for (int node = 0; node < EXPLORE_NODES_MAX; node++)
         process_close(&self->process[node]);
     process_close(&self->spare);
-    for (uint32_t i = 1; i <= self->steps; i++)
+    for (uint32_t i = 1; i <= self->step_count; i++)
         free_step(&self->step[i]);
-    for (uint32_t i = 1; i <= self->values; i++)
+    for (uint32_t i = 1; i <= self->value_count; i++)
         free(self->value[i]);
 
     free(self->step);
@@ -118,7 +118,7 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
                           struct text *out) {
     const enum json_type type = json_type_of(value);
     const size_t start = out->length;
-    if (type == JSON_OBJECT || type == JSON_LIST) {
+    if (type == JSON_OBJECT || type == JSON_ARRAY) {
         uint64_t sum = type;
         struct json_member member;
         text_add_char(out, type == JSON_OBJECT ? '{' : '[');
@@ -146,7 +146,7 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     /* program_peer_name() is what the programs call a node.  Any string that equals such a name,
      * also a key, is taken to mean that node. */
     for (uint8_t node = 0; string && rename != NULL && node < self->header->elect.nodes; node++) {
-        if (json_string_is(value, program_peer_name(self->header, node).data))
+        if (json_string_equals(value, program_peer_name(self->header, node).data))
             text_addf(out, "\"%s\"", program_peer_name(self->header, rename[node]).data);
     }
 
@@ -158,15 +158,15 @@ static uint64_t copy_json(const struct cache *self, const char *value, const uin
     return search_fingerprint(out->data + start, out->length - start);
 }
 
-uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename) {
-    struct text text = text_in(self->line, sizeof self->line);
+uint16_t cache_intern_value(struct cache *self, const char *json, const uint8_t *rename) {
+    struct text text = text_init(self->line, sizeof self->line);
     /* Values with equal fingerprints are taken to be equal; their texts are not compared. */
     const uint64_t key = copy_json(self, json, rename, &text);
     const uint32_t known = index_find(&self->value_index, key);
     if (known != 0)
         return (uint16_t)known;
 
-    if (self->values == NUMBERS_MAX) {
+    if (self->value_count == CACHE_IDS_MAX) {
         return cache_fail(self, ERR_BUDGET,
                           "the nodes send more than 65,000 different values: keep clocks and "
                           "counters out of messages and `memory`");
@@ -176,81 +176,81 @@ uint16_t cache_value(struct cache *self, const char *json, const uint8_t *rename
     if (copy == NULL)
         return cache_fail(self, ERR_NO_MEMORY, NULL);
 
-    self->value[++self->values] = copy;
+    self->value[++self->value_count] = copy;
     self->bytes += text.length + 1 + sizeof copy;
-    return (uint16_t)cache_index_add(self, &self->value_index, key, self->values);
+    return (uint16_t)cache_index_add(self, &self->value_index, key, self->value_count);
 }
 
-uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool alone) {
+uint16_t cache_set_with(struct cache *self, uint16_t set, uint16_t value, bool is_exclusive) {
     /* A set is a list in falling order, so equal sets get one number. */
     const uint32_t key = (uint32_t)set << 16 | value;
     const struct value_set old = self->set[set];
     uint16_t with = old.highest == value ? set : (uint16_t)index_find(&self->set_index, key);
-    if (with != 0 || !alone || self->err != ERR_NONE)
+    if (with != 0 || !is_exclusive || self->err != ERR_NONE)
         return with;
 
     /* Keep the order: a lower value is inserted into the rest, and the highest put on top again. */
     if (old.highest > value) {
         with = cache_set_with(self, cache_set_with(self, old.rest, value, true), old.highest, true);
     } else {
-        if (self->sets == NUMBERS_MAX)
+        if (self->set_count == CACHE_IDS_MAX)
             return cache_fail(self, ERR_BUDGET, "too many sets");
-        with = (uint16_t)++self->sets;
+        with = (uint16_t)++self->set_count;
         self->set[with] = (struct value_set){ value, set };
     }
 
     return (uint16_t)cache_index_add(self, &self->set_index, key, with);
 }
 
-uint16_t cache_local(struct cache *self, const struct local *local) {
-    const uint64_t key = search_fingerprint(local, offsetof(struct local, killed));
+uint16_t cache_intern_local(struct cache *self, const struct local *local) {
+    const uint64_t key = search_fingerprint(local, offsetof(struct local, after_crash));
     const uint32_t known = index_find(&self->local_index, key);
     if (known != 0)
         return (uint16_t)known;
-    if (self->locals == NUMBERS_MAX) {
+    if (self->local_count == CACHE_IDS_MAX) {
         return cache_fail(self, ERR_BUDGET,
                           "the nodes have more than 65,000 different memories: keep clocks and "
                           "counters out of `memory`");
     }
 
-    memcpy(&self->local[++self->locals], local, offsetof(struct local, killed));
+    memcpy(&self->local[++self->local_count], local, offsetof(struct local, after_crash));
     self->bytes += sizeof *local;
-    return (uint16_t)cache_index_add(self, &self->local_index, key, self->locals);
+    return (uint16_t)cache_index_add(self, &self->local_index, key, self->local_count);
 }
 
 /* Returns the local state of a node that does not run: it has only its stored value, and the
  * part of its reports that outlasts a crash. */
-static uint16_t dead_local(struct cache *self, uint8_t node, struct reported reported,
-                           uint16_t stored) {
+static uint16_t crashed_local(struct cache *self, uint8_t node, struct reported_state reported,
+                              uint16_t stored) {
     struct local dead;
     /* Local states are compared as bytes, so the padding must be zero, too. */
     memset(&dead, 0, sizeof dead);
     dead.node = node;
-    dead.reported = reported_dead(&reported);
+    dead.reported = reported_after_crash(&reported);
     dead.stored = stored;
-    return cache_local(self, &dead);
+    return cache_intern_local(self, &dead);
 }
 
-uint16_t cache_killed(struct cache *self, uint16_t number) {
+uint16_t cache_after_crash(struct cache *self, uint16_t number) {
     struct local *local = &self->local[number];
-    if (local->killed == 0)
-        local->killed = dead_local(self, local->node, local->reported, local->stored);
-    return local->killed;
+    if (local->after_crash == 0)
+        local->after_crash = crashed_local(self, local->node, local->reported, local->stored);
+    return local->after_crash;
 }
 
 /* ---- understanding an answer ---- */
 
 /* Lists the outcomes of a step: the whole answer, which leads to the local state `after`, and
  * every crash in the middle of it.  `output` has the answer's messages and stores in their
- * order; a store is a message to NODE_NONE.  An outcome's `done` has a bit for each output that
- * has happened. */
+ * order; a store is a message to NODE_NONE.  An outcome's `done_mask` has a bit for each output
+ * that has happened. */
 static void list_outcomes(struct cache *self, struct step *step, const struct local *after,
                           const struct send *output, int outputs) {
     const struct local *before = &self->local[step->local];
-    struct outcome_of_step outcome[OUTCOMES_MAX];
+    struct step_outcome outcome[OUTCOMES_MAX];
     uint32_t count = 0;
-    outcome[count++] = (struct outcome_of_step){ (UINT64_C(1) << outputs) - 1,
-                                                 cache_local(self, after), step->sends };
+    outcome[count++] = (struct step_outcome){ (UINT64_C(1) << outputs) - 1,
+                                              cache_intern_local(self, after), step->send_count };
 
     /* A crash in each run [first, end) of messages between two stores.  One before anything is
      * done, or after everything, is a move of its own. */
@@ -262,21 +262,23 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
 
         const bool subsets = end - first <= SUBSETS_MAX;
         const uint64_t all = subsets ? (UINT64_C(1) << (end - first)) - 1 : (uint64_t)(end - first);
-        /* Of a short run any subset may have left (`some` is its mask), of a long one any prefix
-         * (`some` is its length).  The first run leaves out "none", and the last "all": those
+        /* Of a short run any subset may have left (`choice` is its mask), of a long one any prefix
+         * (`choice` is its length).  The first run leaves out "none", and the last "all": those
          * are the two crashes that are moves of their own. */
-        for (uint64_t some = first == 0; some < all + (end < outputs); some++) {
-            const uint64_t left = subsets ? some : (UINT64_C(1) << some) - 1;
-            struct outcome_of_step crash = { .done = ((UINT64_C(1) << first) - 1) | left << first };
+        for (uint64_t choice = first == 0; choice < all + (end < outputs); choice++) {
+            const uint64_t sent_mask = subsets ? choice : (UINT64_C(1) << choice) - 1;
+            struct step_outcome crash = { .done_mask =
+                                              ((UINT64_C(1) << first) - 1) | sent_mask << first };
             struct node_set missed = SET_EMPTY;
             bool in_order = true; /* on a link, no message overtakes another */
-            for (const struct send *send = step->send; send < step->send + step->sends; send++) {
-                const bool sent = (crash.done >> send->bit & 1) != 0;
+            for (const struct send *send = step->send; send < step->send + step->send_count;
+                 send++) {
+                const bool sent = (crash.done_mask >> send->bit & 1) != 0;
                 if (!sent)
                     missed = set_with(missed, send->to);
                 else if (set_has(missed, send->to))
                     in_order = false;
-                crash.sends += sent;
+                crash.send_count += sent;
             }
 
             if (!in_order)
@@ -284,7 +286,7 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
 
             /* What the node reports is in the answer's last line, so a crash leaves it as
              * before. */
-            crash.local = dead_local(self, before->node, before->reported, stored);
+            crash.local = crashed_local(self, before->node, before->reported, stored);
             outcome[count++] = crash;
         }
 
@@ -293,64 +295,64 @@ static void list_outcomes(struct cache *self, struct step *step, const struct lo
         first = end + 1;
     }
 
-    step->outcome = cache_allocated(self, malloc(count * sizeof outcome[0]));
+    step->outcome = cache_check_allocation(self, malloc(count * sizeof outcome[0]));
     if (step->outcome == NULL)
         return;
 
     memcpy(step->outcome, outcome, count * sizeof outcome[0]);
-    step->outcomes = count;
+    step->outcome_count = count;
 }
 
 /* Notes for how long a `state` sets the timer and the lease.  A lease is rounded down, so that no
  * overlap comes of the rounding. */
-static void take_durations(struct step *step, const struct parsed_line *state) {
+static void record_durations(struct step *step, const struct parsed_line *state) {
     if ((state->fields & STATE_HAS_WAKE) != 0 && state->wake_us != TIME_NEVER)
         step->wake_ms = (int32_t)(state->wake_us / US_PER_MS);
-    if ((state->fields & STATE_HAS_LEASE) != 0 || state->denies_lease)
+    if ((state->fields & STATE_HAS_LEASE) != 0 || state->is_lease_null)
         step->lease_ms = (int32_t)(state->lease_us / US_PER_MS);
 }
 
 /* Reads the lines of step->answer, and fills in the rest of the step: whether the answer is
  * wrong, what the node sends and reports, and the outcomes. */
-static void parse_answer(struct cache *self, struct step *step) {
+static void parse_response(struct cache *self, struct step *step) {
     const struct local *before = &self->local[step->local];
     struct local after;
     memcpy(&after, before, sizeof after);
     if (step->input == INPUT_WAKE)
-        after.waits = false;
+        after.has_timer = false;
 
     /* A new life begins as a follower without a leader. */
     if (step->input >= INPUT_INIT) {
-        after.alive = true;
+        after.is_alive = true;
         reported_restart(&after.reported);
     }
 
-    step->wrong = step->end != ANSWER_WHOLE;
-    step->wake_ms = DURATION_KEPT;
-    step->lease_ms = DURATION_KEPT;
+    step->is_invalid = step->end != RESPONSE_COMPLETE;
+    step->wake_ms = DURATION_UNCHANGED;
+    step->lease_ms = DURATION_UNCHANGED;
 
     struct send output[OUTPUTS_MAX];
     uint8_t outputs = 0;
     unsigned reports = 0;
     const char *line;
 
-    for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
+    for (size_t at = 0, length; response_next_line(&step->response, &at, &line, &length);) {
         struct parsed_line parsed;
         if (!program_parse(self->header, line, length, &parsed, NULL))
-            step->wrong = true;
+            step->is_invalid = true;
         if (parsed.kind == PARSED_UNKNOWN)
-            step->wrong = true;
+            step->is_invalid = true;
         if (parsed.kind == PARSED_READY)
             self->waived |= parsed.survives.waived;
 
         /* A `state` changes only the fields that it has. */
         if (parsed.kind == PARSED_STATE) {
             if ((parsed.fields & STATE_HAS_WAKE) != 0)
-                after.waits = parsed.wake_us != TIME_NEVER;
+                after.has_timer = parsed.wake_us != TIME_NEVER;
             if ((parsed.fields & STATE_HAS_MEMORY) != 0)
-                after.memory = cache_value(self, parsed.memory, NULL);
-            take_durations(step, &parsed);
-            self->names_leases |= (parsed.fields & STATE_HAS_LEASE) != 0;
+                after.memory = cache_intern_value(self, parsed.memory, NULL);
+            record_durations(step, &parsed);
+            self->reports_leases |= (parsed.fields & STATE_HAS_LEASE) != 0;
             reports |= reported_update(&after.reported, after.node, &parsed);
         }
 
@@ -365,7 +367,7 @@ static void parse_answer(struct cache *self, struct step *step) {
         const bool stores = parsed.kind == PARSED_STORE;
         const char *json = stores ? parsed.stored_value : parsed.body;
         const struct send send = { stores ? NODE_NONE : parsed.to, outputs,
-                                   cache_value(self, json, NULL) };
+                                   cache_intern_value(self, json, NULL) };
         output[outputs++] = send;
         if (stores)
             after.stored = send.body;
@@ -375,19 +377,19 @@ static void parse_answer(struct cache *self, struct step *step) {
     for (uint8_t to = 0; to < self->header->elect.nodes; to++) {
         for (int i = 0; i < outputs; i++) {
             if (output[i].to == to)
-                step->send[step->sends++] = output[i];
+                step->send[step->send_count++] = output[i];
         }
     }
 
-    const bool follows = (reports & REPORTS_FOLLOW) != 0 && after.reported.leader != after.node;
-    step->follows = follows ? after.reported.leader : NODE_NONE;
-    step->leads = reported_leads(&after.reported);
-    step->claims = (reports & REPORTS_LEADS) != 0;
+    const bool follows = (reports & CHANGED_LEADER) != 0 && after.reported.leader != after.node;
+    step->followed_leader = follows ? after.reported.leader : NODE_NONE;
+    step->is_leader = reported_is_leader(&after.reported);
+    step->reports_leading = (reports & CHANGED_LEADERSHIP) != 0;
     step->term = after.reported.term;
-    step->term_falls = term_is_newer(before->reported.term, step->term);
+    step->term_decreases = term_is_newer(before->reported.term, step->term);
     self->has_terms |= step->term != TERM_NONE;
-    self->named_terms |= term_is_named(step->term);
-    self->has_leases |= step->leads && step->lease_ms > 0;
+    self->has_named_terms |= term_is_named(step->term);
+    self->has_leases |= step->is_leader && step->lease_ms > 0;
     list_outcomes(self, step, &after, output, outputs);
 }
 
@@ -397,26 +399,28 @@ static void parse_answer(struct cache *self, struct step *step) {
  * between a node's terms, lives and times. */
 static uint32_t seed_for(const struct cache *self, const struct local *local, uint32_t input,
                          uint16_t now_ms) {
-    if (self->other_seed != 0)
-        return self->other_seed;
+    if (self->seed_override != 0)
+        return self->seed_override;
 
-    const uint32_t stagger = self->method.after_runs ? local->node * (uint32_t)SEED_STAGGER : 0;
-    if (!self->method.seeded && (self->varies & VARY_SEED) == 0)
+    const uint32_t stagger =
+        self->method.random_runs_done ? local->node * (uint32_t)SEED_STAGGER : 0;
+    if (!self->method.varies_seeds && (self->vary_flags & VARY_SEED) == 0)
         return stagger;
 
     /* The factors keep the first terms of the first lives apart. */
-    const uint32_t life = input >= INPUT_INIT ? input - INPUT_INIT : 0;
+    const uint32_t incarnation = input >= INPUT_INIT ? input - INPUT_INIT : 0;
     const uint32_t term = local->reported.term == TERM_NONE ? 0 : term_number(local->reported.term);
-    const uint32_t turn = (term + 7 * life + now_ms) % SEEDS_OF_NODE;
-    return stagger + SEED_UNIT * (1 + turn * EXPLORE_NODES_MAX + local->node);
+    const uint32_t slot = (term + 7 * incarnation + now_ms) % SEEDS_OF_NODE;
+    return stagger + SEED_UNIT * (1 + slot * EXPLORE_NODES_MAX + local->node);
 }
 
 /* Returns the body of an input other than `init`, as JSON. */
-static const char *body_of(const struct cache *self, uint32_t input) {
+static const char *input_body(const struct cache *self, uint32_t input) {
     if (input < INPUT_WAKE)
         return self->value[(uint16_t)input];
-    if (input >= INPUT_TELL)
-        return strchr(self->config->messages[input - INPUT_TELL], '{'); /* without blanks before */
+    if (input >= INPUT_INJECTED)
+        return strchr(self->config->messages[input - INPUT_INJECTED],
+                      '{'); /* without blanks before */
     return input == INPUT_WAKE ? "{\"type\":\"wake\"}" : "{\"type\":\"resign\"}";
 }
 
@@ -424,27 +428,29 @@ static const char *body_of(const struct cache *self, uint32_t input) {
  * the line has the memory from which the program is to go on. */
 static void write_input(struct cache *self, const struct local *local, uint32_t input,
                         uint16_t now_ms, bool with_memory) {
-    struct text line = text_in(self->line, sizeof self->line);
+    struct text line = text_init(self->line, sizeof self->line);
     /* Another time is far later, and goes on by an odd step, so that it meets every remainder. */
-    const int64_t later_ms = LATER_MS + (int64_t)self->questions++ * 1009 % LATER_MS;
+    const int64_t later_ms = LATER_MS + (int64_t)self->query_count++ * 1009 % LATER_MS;
     /* Value 0 is NULL, which means no memory or, for `init`, nothing stored. */
-    const struct line_head head = { .from = input < INPUT_WAKE ? (uint8_t)(input >> 16) : NODE_NONE,
-                                    .to = local->node,
-                                    .now_ms = (self->varies & VARY_TIME) != 0 ? later_ms : now_ms,
-                                    .seed = seed_for(self, local, input, now_ms),
-                                    .memory = with_memory ? self->value[local->memory] : NULL };
+    const struct line_envelope head = { .from =
+                                            input < INPUT_WAKE ? (uint8_t)(input >> 16) : NODE_NONE,
+                                        .to = local->node,
+                                        .now_ms =
+                                            (self->vary_flags & VARY_TIME) != 0 ? later_ms : now_ms,
+                                        .seed = seed_for(self, local, input, now_ms),
+                                        .memory = with_memory ? self->value[local->memory] : NULL };
     /* This writes the line up to its body; the body and a closing brace follow. */
     program_begin_line(self->header, &head, &line);
 
     if (input < INPUT_INIT) {
-        text_add(&line, body_of(self, input));
+        text_add(&line, input_body(self, input));
     } else {
         program_add_init(self->header, local->node, self->value[local->stored], input - INPUT_INIT,
                          &line);
     }
 
     text_add_char(&line, '}');
-    REQUIRE(!line.cut);
+    REQUIRE(!line.truncated);
     /* This fails only if the line cannot be queued.  A program's end shows in its answer. */
     if (!process_write_line(&self->process[local->node], line.data, line.length))
         cache_fail(self, ERR_NO_MEMORY, NULL);
@@ -465,69 +471,73 @@ static void replace_process(struct cache *self, struct process *process) {
 
 /* Reads a node's next answer into *out, and returns how it ended.  If the machine is too busy for
  * it, the search fails. */
-static enum answer_end read_answer(struct cache *self, uint8_t node, int64_t timeout_ns,
-                                   struct answer *out) {
-    const enum answer_end end = answer_read(out, &self->process[node], timeout_ns);
-    if (end == ANSWER_STARVED)
-        self->err = answer_starved(node_name(node), &self->info);
+static enum response_status read_response(struct cache *self, uint8_t node, int64_t timeout_ns,
+                                          struct response *out) {
+    const enum response_status end = response_read(out, &self->process[node], timeout_ns);
+    if (end == RESPONSE_CPU_STARVED)
+        self->err = response_starved_error(node_name(node), &self->info);
     return end;
 }
 
 /* How a question is put. */
-enum asking {
-    ASK_ON,          /* the process goes on from where its last answer has left it */
-    ASK_WITH_MEMORY, /* it is given the memory of the local state */
-    ASK_USED,        /* an `init` goes to a process that has had one before */
+enum query_mode {
+    QUERY_CONTINUE,      /* the process goes on from where its last answer has left it */
+    QUERY_WITH_MEMORY,   /* it is given the memory of the local state */
+    QUERY_REUSE_PROCESS, /* an `init` goes to a process that has had one before */
 };
 
 /* Asks the node's program, and fills in a step that has only its question so far.  Except with
- * ASK_USED, an `init` goes to a new process, because a crash leaves nothing but what was stored. */
-static void ask(struct cache *self, struct step *step, enum asking how) {
+ * QUERY_REUSE_PROCESS, an `init` goes to a new process, because a crash leaves nothing but what was
+ * stored. */
+static void query_program(struct cache *self, struct step *step, enum query_mode mode) {
     const struct local *local = &self->local[step->local];
     struct process *process = &self->process[local->node];
     const bool init = step->input >= INPUT_INIT, exited = process->pid == 0;
-    const bool starts = init && (how != ASK_USED || exited);
-    if (exited || (starts && self->used[local->node]))
+    const bool starts = init && (mode != QUERY_REUSE_PROCESS || exited);
+    if (exited || (starts && self->is_used[local->node]))
         replace_process(self, process);
     if (self->err != ERR_NONE)
         return;
 
-    self->used[local->node] = true;
+    self->is_used[local->node] = true;
     if (exited && !init) { /* the new process must learn its name first */
         write_input(self, &(struct local){ .node = local->node }, INPUT_INIT + 1, 0, false);
-        if (read_answer(self, local->node, ANSWER_INIT_NS, &step->answer) == ANSWER_STARVED)
+        if (read_response(self, local->node, RESPONSE_INIT_TIMEOUT_NS, &step->response) ==
+            RESPONSE_CPU_STARVED)
             return;
     }
 
-    write_input(self, local, step->input, step->now_ms, how == ASK_WITH_MEMORY);
+    write_input(self, local, step->input, step->now_ms, mode == QUERY_WITH_MEMORY);
     /* The timeout for an `init` allows for the program's start. */
     step->end =
-        read_answer(self, local->node, starts ? ANSWER_INIT_NS : ANSWER_STEP_NS, &step->answer);
+        read_response(self, local->node, starts ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS,
+                      &step->response);
     if (step->input == INPUT_INIT + 1 && starts && self->err == ERR_NONE)
         self->err =
-            first_answer_check(self->header, process, &step->answer, step->end, &self->info);
+            startup_check_response(self->header, process, &step->response, step->end, &self->info);
 
     /* Output that is left after the `state` breaks the protocol. */
-    if (step->end == ANSWER_WHOLE && buffer_bytes(&process->output) > 0)
-        step->end = ANSWER_EXTRA;
+    if (step->end == RESPONSE_COMPLETE && buffer_bytes(&process->output) > 0)
+        step->end = RESPONSE_EXTRA_OUTPUT;
     /* The program has exited: keep the words for how, which the counterexample will show. */
-    if (step->end == ANSWER_ENDED) {
+    if (step->end == RESPONSE_EXITED) {
         struct text exit = text_local(EVENT_TEXT_BYTES);
         process_describe_exit(process, &exit);
-        step->exit = strdup(exit.data);
-        if (step->exit == NULL)
-            step->end = ANSWER_NO_MEMORY;
+        step->exit_description = strdup(exit.data);
+        if (step->exit_description == NULL)
+            step->end = RESPONSE_NO_MEMORY;
     }
 
-    if (step->end == ANSWER_NO_MEMORY)
+    if (step->end == RESPONSE_NO_MEMORY)
         cache_fail(self, ERR_NO_MEMORY, NULL);
-    parse_answer(self, step);
+    parse_response(self, step);
 }
 
-static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap);
+static bool is_reproducible(struct cache *self, uint32_t number, bool with_memory,
+                            struct memory_gap *gap);
 
 /* Ends the search, so that it is begun again as self->needed says. */
-static void give_up_method(struct cache *self) {
+static void restart_with_required_method(struct cache *self) {
     cache_fail(self, ERR_BUDGET, "these programs need another kind of search");
 }
 
@@ -535,114 +545,118 @@ static void give_up_method(struct cache *self) {
  * time, and with --tell mostly for many stored values; a new process for each would take longer
  * than all the rest.  So a used process is asked, as long as samples show that it answers as a new
  * one does. */
-static void ask_init_again(struct cache *self, struct step *step) {
-    ask(self, step, ASK_USED);
-    const bool is_sample = ++self->inits <= INIT_SAMPLES || self->inits % INIT_ONE_IN == 0;
-    if (!step->wrong && (!is_sample || repeats(self, self->steps, true, NULL)))
+static void query_init_in_used_process(struct cache *self, struct step *step) {
+    query_program(self, step, QUERY_REUSE_PROCESS);
+    const bool is_sample =
+        ++self->reused_init_count <= INIT_SAMPLES || self->reused_init_count % INIT_ONE_IN == 0;
+    if (!step->is_invalid && (!is_sample || is_reproducible(self, self->step_count, true, NULL)))
         return;
 
-    self->needed.fresh_inits = true;
-    give_up_method(self);
+    self->required_method.needs_fresh_process = true;
+    restart_with_required_method(self);
 }
 
 /* Is the answer of the newest step another at a later time, and the same again at its own? */
 static bool depends_on_time(struct cache *self) {
-    self->varies = VARY_TIME;
-    const bool same = repeats(self, self->steps, true, NULL);
-    self->varies = 0;
-    return !same && repeats(self, self->steps, true, NULL);
+    self->vary_flags = VARY_TIME;
+    const bool same = is_reproducible(self, self->step_count, true, NULL);
+    self->vary_flags = 0;
+    return !same && is_reproducible(self, self->step_count, true, NULL);
 }
 
 /* Without a clock: ends the search if the newest step shows that one is needed.  It does if it has
  * a lease, or is a sample whose answer is another at a later time, and only then.  What samples
  * miss, cache_verify() finds at the end. */
-static void watch_for_clock(struct cache *self, const struct step *step) {
-    const bool is_sample = self->steps <= CLOCK_SAMPLES || self->steps % CLOCK_ONE_IN == 0;
-    self->needed.timed = self->has_leases && explore_judges(self->config, PROPERTY_S2);
+static void detect_clock_use(struct cache *self, const struct step *step) {
+    const bool is_sample =
+        self->step_count <= CLOCK_SAMPLES || self->step_count % CLOCK_ONE_IN == 0;
+    self->required_method.is_timed =
+        self->has_leases && explore_checks_property(self->config, PROPERTY_SINGLE_LEADER);
 
     /* Twice, for a count that is missing from the memory may change one answer, too. */
-    if (!self->needed.timed && is_sample && step->input < INPUT_INIT)
-        self->needed.timed = depends_on_time(self);
-    if (self->needed.timed && !self->has_leases)
-        self->needed.timed = depends_on_time(self);
+    if (!self->required_method.is_timed && is_sample && step->input < INPUT_INIT)
+        self->required_method.is_timed = depends_on_time(self);
+    if (self->required_method.is_timed && !self->has_leases)
+        self->required_method.is_timed = depends_on_time(self);
 
-    if (self->needed.timed)
-        give_up_method(self);
+    if (self->required_method.is_timed)
+        restart_with_required_method(self);
 }
 
 /* A program need not answer what a scenario tells it, so its silence breaks no rule.  But then its
  * `memory` is not known, and the search cannot go on. */
-static void refuse_silence(struct cache *self, const struct step *step) {
-    const bool is_told = step->input >= INPUT_TELL && step->input < INPUT_INIT;
-    if (!is_told || step->end != ANSWER_SILENT || step->answer.count > 0)
+static void reject_missing_response(struct cache *self, const struct step *step) {
+    const bool is_injected = step->input >= INPUT_INJECTED && step->input < INPUT_INIT;
+    if (!is_injected || step->end != RESPONSE_TIMED_OUT || step->response.count > 0)
         return;
 
     cache_fail(self, ERR_USAGE,
                text_temp("%s does not answer %s: every answer has to end with a `state`, "
                          "also one to a message of --tell",
-                         node_name(self->local[step->local].node), body_of(self, step->input)));
+                         node_name(self->local[step->local].node), input_body(self, step->input)));
 }
 
-uint32_t cache_step(struct cache *self, struct node_question question, enum question_kind kind) {
-    const bool speculative = kind == QUESTION_SPECULATIVE;
-    const uint32_t known = cache_lookup(self, question), input = question.input;
+uint32_t cache_step(struct cache *self, struct node_query query, enum query_kind kind) {
+    const bool speculative = kind == QUERY_SPECULATIVE;
+    const uint32_t known = cache_lookup(self, query), input = query.input;
     if (known != 0 || self->err != ERR_NONE)
         return known;
     /* Step 0 is unused.  The array doubles whenever the next number is a power of two. */
-    if ((self->steps & (self->steps + 1)) == 0) {
-        struct step *larger = realloc(self->step, 2 * (self->steps + 1) * sizeof *larger);
+    if ((self->step_count & (self->step_count + 1)) == 0) {
+        struct step *larger = realloc(self->step, 2 * (self->step_count + 1) * sizeof *larger);
         if (larger == NULL)
             return cache_fail(self, ERR_NO_MEMORY, NULL);
         self->step = larger;
     }
 
-    struct step *step = &self->step[++self->steps];
-    const struct local *node = &self->local[question.local];
-    *step = (struct step){ .local = question.local, .now_ms = question.now_ms, .input = input };
+    struct step *step = &self->step[++self->step_count];
+    const struct local *node = &self->local[query.local];
+    *step = (struct step){ .local = query.local, .now_ms = query.now_ms, .input = input };
 
     /* An `init` depends only on the node, its life and what it has stored: spare a process. */
-    const bool many = self->method.timed || self->config->message_count > 0;
-    const bool reuses = many && !self->method.fresh_inits && input > INPUT_INIT + 1;
-    const bool shares = input >= INPUT_INIT && !reuses && !self->method.seeded;
-    for (const struct step *twin = self->step + 1; shares && twin < step; twin++) {
-        const struct local *other = &self->local[twin->local];
-        if (twin->input != input || twin->now_ms != step->now_ms || twin->end != ANSWER_WHOLE)
+    const bool has_many_inits = self->method.is_timed || self->config->message_count > 0;
+    const bool reuses =
+        has_many_inits && !self->method.needs_fresh_process && input > INPUT_INIT + 1;
+    const bool shares = input >= INPUT_INIT && !reuses && !self->method.varies_seeds;
+    for (const struct step *earlier = self->step + 1; shares && earlier < step; earlier++) {
+        const struct local *other = &self->local[earlier->local];
+        if (earlier->input != input || earlier->now_ms != step->now_ms ||
+            earlier->end != RESPONSE_COMPLETE)
             continue;
         if (other->node != node->node || other->stored != node->stored)
             continue;
 
-        step->answer = twin->answer;
-        step->shares_answer = true;
+        step->response = earlier->response;
+        step->shares_response = true;
     }
 
-    if (step->shares_answer)
-        parse_answer(self, step);
+    if (step->shares_response)
+        parse_response(self, step);
     else if (reuses)
-        ask_init_again(self, step);
+        query_init_in_used_process(self, step);
     else
-        ask(self, step, ASK_WITH_MEMORY);
-    self->bytes += sizeof *step + step->outcomes * sizeof *step->outcome;
+        query_program(self, step, QUERY_WITH_MEMORY);
+    self->bytes += sizeof *step + step->outcome_count * sizeof *step->outcome;
 
-    refuse_silence(self, step);
-    if (self->err == ERR_NONE && !self->method.timed && !step->wrong)
-        watch_for_clock(self, step);
+    reject_missing_response(self, step);
+    if (self->err == ERR_NONE && !self->method.is_timed && !step->is_invalid)
+        detect_clock_use(self, step);
     if (self->err != ERR_NONE)
         return 0;
 
     /* A process that hangs would be blamed for the next question, too, so it is killed.  After a
      * wrong answer to the first `init` there is no next question. */
-    if (step->wrong && input != INPUT_INIT + 1)
+    if (step->is_invalid && input != INPUT_INIT + 1)
         process_kill(&self->process[node->node]);
-    if (step->wrong && speculative)
-        return self->steps;
+    if (step->is_invalid && speculative)
+        return self->step_count;
 
-    return cache_index_add(self, &self->step_index, question_key(question), self->steps);
+    return cache_index_add(self, &self->step_index, query_key(query), self->step_count);
 }
 
 uint32_t cache_first_step(struct cache *self, uint8_t node) {
-    const uint16_t unborn = dead_local(self, node, reported_none(), 0);
-    return cache_step(self, (struct node_question){ unborn, .input = INPUT_INIT + 1 },
-                      QUESTION_REAL);
+    const uint16_t initial = crashed_local(self, node, reported_none(), 0);
+    return cache_step(self, (struct node_query){ initial, .input = INPUT_INIT + 1 }, QUERY_REAL);
 }
 
 /* ---- is `memory` all that a node needs? ---- */
@@ -652,43 +666,48 @@ static uint16_t local_after(const struct cache *self, uint32_t step) {
     return self->step[step].outcome[0].local;
 }
 
-/* Asks for step `number` again, as ask() does.  Returns true if the answer has the same effect
- * as before, or if there was an error.  Otherwise `gap`, unless it is NULL, gets the first
+/* Asks for step `number` again, as query_program() does.  Returns true if the answer has the same
+ * effect as before, or if there was an error.  Otherwise `gap`, unless it is NULL, gets the first
  * difference of the two answers. */
-static bool repeats(struct cache *self, uint32_t number, bool with_memory, struct memory_gap *gap) {
+static bool is_reproducible(struct cache *self, uint32_t number, bool with_memory,
+                            struct memory_gap *gap) {
     const struct step *step = &self->step[number];
-    struct step again = { .local = step->local, .now_ms = step->now_ms, .input = step->input };
-    ask(self, &again, with_memory ? ASK_WITH_MEMORY : ASK_ON);
+    struct step repeated = { .local = step->local, .now_ms = step->now_ms, .input = step->input };
+    query_program(self, &repeated, with_memory ? QUERY_WITH_MEMORY : QUERY_CONTINUE);
     if (self->err != ERR_NONE) {
-        free_step(&again);
+        free_step(&repeated);
         return true;
     }
 
     /* The effect is the local state after the whole answer, its number of outputs, and its
      * messages. */
-    bool same = again.outcome[0].local == step->outcome[0].local &&
-                again.outcome[0].done == step->outcome[0].done && again.sends == step->sends;
-    for (int i = 0; same && i < step->sends; i++)
-        same = again.send[i].to == step->send[i].to && again.send[i].body == step->send[i].body;
-    same &= again.wrong == step->wrong;
-    if (self->method.timed)
-        same &= again.wake_ms == step->wake_ms && again.lease_ms == step->lease_ms;
-    else if (explore_judges(self->config, PROPERTY_S2))
-        same &= !again.leads || again.lease_ms <= 0; /* it has a lease only at another time */
+    bool same = repeated.outcome[0].local == step->outcome[0].local &&
+                repeated.outcome[0].done_mask == step->outcome[0].done_mask &&
+                repeated.send_count == step->send_count;
+    for (int i = 0; same && i < step->send_count; i++)
+        same =
+            repeated.send[i].to == step->send[i].to && repeated.send[i].body == step->send[i].body;
+    same &= repeated.is_invalid == step->is_invalid;
+    if (self->method.is_timed)
+        same &= repeated.wake_ms == step->wake_ms && repeated.lease_ms == step->lease_ms;
+    else if (explore_checks_property(self->config, PROPERTY_SINGLE_LEADER))
+        same &=
+            !repeated.is_leader || repeated.lease_ms <= 0; /* it has a lease only at another time */
 
     if (!same && gap != NULL) {
-        struct text text = text_in(gap->difference, sizeof gap->difference);
-        const char *exit = step->exit != NULL ? step->exit : again.exit;
-        contrast_answers(&step->answer, &again.answer, &text);
+        struct text text = text_init(gap->difference, sizeof gap->difference);
+        const char *exit =
+            step->exit_description != NULL ? step->exit_description : repeated.exit_description;
+        response_diff_describe(&step->response, &repeated.response, &text);
         if (exit != NULL)
             text_addf(&text, " (it ended with %s)", exit);
     }
 
     /* A process that has gone wrong would be blamed for the next question, too. */
-    if (again.wrong)
+    if (repeated.is_invalid)
         process_kill(&self->process[self->local[step->local].node]);
 
-    free_step(&again);
+    free_step(&repeated);
     return same;
 }
 
@@ -697,23 +716,23 @@ bool cache_depends_on_seed(struct cache *self) {
      * now and then. */
     struct rng rng;
     bool same = true;
-    if (self->steps == 0)
+    if (self->step_count == 0)
         return false;
 
     rng_init(&rng, 0);
-    for (uint32_t trial = 0; (trial < self->steps || trial < SEED_TRIALS) && same; trial++) {
-        const uint32_t number = 1 + trial % self->steps;
+    for (uint32_t trial = 0; (trial < self->step_count || trial < SEED_TRIALS) && same; trial++) {
+        const uint32_t number = 1 + trial % self->step_count;
         const struct step *step = &self->step[number];
         /* A wrong answer is no standard to compare with, and each `init` takes a new process. */
-        const bool is_first = step->input == INPUT_INIT + 1 && trial < self->steps;
-        if (step->wrong || (step->input >= INPUT_INIT && !is_first))
+        const bool is_first = step->input == INPUT_INIT + 1 && trial < self->step_count;
+        if (step->is_invalid || (step->input >= INPUT_INIT && !is_first))
             continue;
 
-        self->other_seed = 1 + rng_below(&rng, INT32_MAX);
-        same = repeats(self, number, true, NULL);
+        self->seed_override = 1 + rng_below(&rng, INT32_MAX);
+        same = is_reproducible(self, number, true, NULL);
     }
 
-    self->other_seed = 0;
+    self->seed_override = 0;
     return !same;
 }
 
@@ -721,9 +740,9 @@ bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
     /* Waits for a second before the first wake that has changed nothing, and asks for all those
      * again.  A node that keeps a deadline by its own clock then answers otherwise. */
     bool waited = false;
-    for (uint32_t i = 1; i <= self->steps; i++) {
+    for (uint32_t i = 1; i <= self->step_count; i++) {
         const struct step *step = &self->step[i];
-        if (step->wrong || step->input != INPUT_WAKE || step->sends > 0)
+        if (step->is_invalid || step->input != INPUT_WAKE || step->send_count > 0)
             continue;
         if (self->local[local_after(self, i)].memory != self->local[step->local].memory)
             continue;
@@ -731,7 +750,7 @@ bool cache_depends_on_real_time(struct cache *self, struct memory_gap *gap) {
         if (!waited)
             (void)sys_poll(NULL, 0, NS_PER_S);
         waited = true;
-        if (!repeats(self, i, true, gap))
+        if (!is_reproducible(self, i, true, gap))
             return true;
     }
 
@@ -745,9 +764,9 @@ static void describe_input(const struct cache *self, uint32_t input, struct text
         return;
     }
 
-    const char *type = json_find(body_of(self, input), "type");
+    const char *type = json_find(input_body(self, input), "type");
     if (type != NULL)
-        json_quote(type, &out);
+        json_copy_raw(type, &out);
     if (input < INPUT_WAKE)
         text_addf(&out, " from %s", program_peer_name(self->header, (uint8_t)(input >> 16)).data);
 }
@@ -772,17 +791,17 @@ static bool depends_on_init(struct cache *self, uint32_t number) {
     const uint8_t node = self->local[self->step[number].local].node;
     int tried = 0, same = 0;
 
-    for (uint32_t i = 1; i <= self->steps && tried < INITS_MAX; i++) {
+    for (uint32_t i = 1; i <= self->step_count && tried < INITS_MAX; i++) {
         const struct step *init = &self->step[i];
-        if (init->input < INPUT_INIT || init->wrong || self->local[init->local].node != node)
+        if (init->input < INPUT_INIT || init->is_invalid || self->local[init->local].node != node)
             continue;
         if (!is_new_init(self, i))
             continue;
 
         /* Twice, for an answer that varies by itself says nothing about `init`. */
-        (void)repeats(self, i, true, NULL);
-        const bool is_same = repeats(self, number, true, NULL);
-        if (is_same != repeats(self, number, true, NULL))
+        (void)is_reproducible(self, i, true, NULL);
+        const bool is_same = is_reproducible(self, number, true, NULL);
+        if (is_same != is_reproducible(self, number, true, NULL))
             return false;
 
         tried++;
@@ -797,16 +816,17 @@ static bool depends_on_init(struct cache *self, uint32_t number) {
  * memory each time.  Returns false if it does not; *gap then says what differs. */
 static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count,
                          struct memory_gap *gap) {
-    size_t given = 0, last = 0; /* the last step that came with memory, and the one that differs */
+    size_t last_with_memory = 0,
+           last = 0; /* the last step that came with memory, and the one that differs */
     for (; last < count; last++) {
         /* The user has interrupted the check. */
-        if (self->gives_up != NULL && self->gives_up())
+        if (self->is_cancelled != NULL && self->is_cancelled())
             return true;
 
         const uint16_t local = self->step[steps[last]].local;
         if (last > 0 && local_after(self, steps[last - 1]) != local)
-            given = last;
-        if (!repeats(self, steps[last], given == last, gap))
+            last_with_memory = last;
+        if (!is_reproducible(self, steps[last], last_with_memory == last, gap))
             break;
     }
 
@@ -818,7 +838,7 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
     gap->node = local->node;
     text_copy(gap->memory, sizeof gap->memory,
               local->memory != 0 ? self->value[local->memory] : "");
-    describe_input(self, step->input, text_in(gap->input, sizeof gap->input));
+    describe_input(self, step->input, text_init(gap->input, sizeof gap->input));
 
     if (step->input < INPUT_INIT && depends_on_init(self, steps[last])) {
         text_copy(gap->missing, sizeof gap->missing, "\"init\": its \"life\" or \"stored\"");
@@ -828,15 +848,16 @@ static bool verify_steps(struct cache *self, const uint32_t *steps, size_t count
     /* What is missing was learned in the latest step from which the difference still shows.  So
      * begin ever earlier, with memory for the first step only, and look at the last answer
      * alone.  An `init` ends this, since it starts a new process. */
-    for (size_t first = last; first-- > given && self->step[steps[first]].input < INPUT_INIT;) {
+    for (size_t first = last;
+         first-- > last_with_memory && self->step[steps[first]].input < INPUT_INIT;) {
         bool same = true;
         for (size_t i = first; i <= last; i++)
-            same = repeats(self, steps[i], i == first, NULL);
+            same = is_reproducible(self, steps[i], i == first, NULL);
         if (same)
             continue;
 
         describe_input(self, self->step[steps[first]].input,
-                       text_in(gap->missing, sizeof gap->missing));
+                       text_init(gap->missing, sizeof gap->missing));
         break;
     }
 
@@ -862,12 +883,12 @@ static uint32_t first_pending(const struct tour *tour, uint16_t local) {
 /* Appends every step of the node to the tour, in chains that are as long as possible.  A random
  * walk follows, because a gap in `memory` may show only when the same thing happens often. */
 static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node) {
-    memset(tour->first, 0, (self->locals + 1) * sizeof *tour->first);
-    for (uint32_t i = self->steps; i > 0; i--) {
+    memset(tour->first, 0, (self->local_count + 1) * sizeof *tour->first);
+    for (uint32_t i = self->step_count; i > 0; i--) {
         const struct step *step = &self->step[i];
         if (self->local[step->local].node != node)
             continue;
-        if (step->wrong || step->input >= INPUT_INIT)
+        if (step->is_invalid || step->input >= INPUT_INIT)
             continue;
 
         tour->next[i] = tour->first[step->local];
@@ -875,7 +896,7 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
         tour->pending[i] = true;
     }
 
-    for (uint32_t i = 1; i <= self->steps; i++) {
+    for (uint32_t i = 1; i <= self->step_count; i++) {
         while (tour->pending[i]) {
             /* Take a pending step from here, or a detour to one, or else jump to step i.
              * The tour is never empty: the caller has begun it with the node's `init`.  A detour
@@ -913,20 +934,21 @@ static void plan_tour(const struct cache *self, struct tour *tour, uint8_t node)
 
 /* Does the last step of a path, if its answer is wrong, go wrong again?  A silence is not waited
  * for a second time. */
-static bool goes_wrong_again(struct cache *self, const uint32_t *path, size_t length) {
+static bool reproduces_invalid_response(struct cache *self, const uint32_t *path, size_t length) {
     const uint32_t last = length > 0 ? path[length - 1] : 0;
-    if (last == 0 || !self->step[last].wrong || self->step[last].end == ANSWER_SILENT)
+    if (last == 0 || !self->step[last].is_invalid || self->step[last].end == RESPONSE_TIMED_OUT)
         return true;
-    return repeats(self, last, true, NULL);
+    return is_reproducible(self, last, true, NULL);
 }
 
-bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned varies,
+bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsigned vary_flags,
                   struct memory_gap *gap) {
     /* The longest tour has the `init`, the path, each step with a detour, and the random walk. */
-    const size_t steps = self->steps + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
+    const size_t steps = self->step_count + 1, longest = 1 + length + 2 * steps + RANDOM_STEPS;
     /* One allocation holds all four arrays of the tour. */
-    struct tour tour = { .step = calloc(longest + 2 * steps + NUMBERS_MAX + 1, sizeof *tour.step) };
-    if (cache_allocated(self, tour.step) == NULL)
+    struct tour tour = { .step =
+                             calloc(longest + 2 * steps + CACHE_IDS_MAX + 1, sizeof *tour.step) };
+    if (cache_check_allocation(self, tour.step) == NULL)
         return true;
 
     tour.next = tour.step + longest;
@@ -934,8 +956,8 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsig
     tour.first = tour.pending + steps;
 
     memset(gap, 0, sizeof *gap);
-    self->varies = varies;
-    bool same = varies == 0 || goes_wrong_again(self, path, length);
+    self->vary_flags = vary_flags;
+    bool same = vary_flags == 0 || reproduces_invalid_response(self, path, length);
     for (uint8_t node = 0; node < self->header->elect.nodes && same; node++) {
         tour.count = 0;
         tour.step[tour.count++] = cache_first_step(self, node);
@@ -943,7 +965,7 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsig
         for (size_t i = 0; i < length; i++) {
             const struct step *step = &self->step[path[i]];
             /* Step 0 marks a move without an answer, such as a loss or a plain crash. */
-            if (path[i] == 0 || step->wrong || self->local[step->local].node != node)
+            if (path[i] == 0 || step->is_invalid || self->local[step->local].node != node)
                 continue;
             tour.step[tour.count++] = path[i];
         }
@@ -952,7 +974,7 @@ bool cache_verify(struct cache *self, const uint32_t *path, size_t length, unsig
         same = verify_steps(self, tour.step, tour.count, gap);
     }
 
-    self->varies = 0;
+    self->vary_flags = 0;
     free(tour.step);
     return same;
 }

@@ -34,27 +34,28 @@
  * clocks, so that their times are round, too. */
 enum { SHOWN_UNIT_US = 10000, SHOWN_UNIT_DRIFT_US = 2400, LINE_BYTES = 1024 };
 
-/* Events go into the monitor, which looks for the one violation, and come out into `judged`. */
+/* Events go into the monitor, which looks for the one violation, and come out into `checked_sink`.
+ */
 struct path_writer {
-    struct event_sink judged; /* first, so that take_judged_event() finds the rest */
-    struct check *check;
+    struct event_sink checked_sink; /* first, so that on_checked_event() finds the rest */
+    struct model_check *check;
     struct text steps;
     struct monitor monitor;
     struct trace_file trace;
-    bool found; /* the violation */
+    bool has_violation; /* the violation */
 
-    struct explore_path path; /* the election: in readable times */
-    struct history history;   /* the election: to ask why things happened */
-    struct moment cursor;     /* in that history */
-    int step, lines;          /* programs: the current step, and its lines so far */
+    struct explore_path path;     /* the election: in readable times */
+    struct history history;       /* the election: to ask why things happened */
+    struct history_cursor cursor; /* in that history */
+    int step, lines;              /* programs: the current step, and its lines so far */
     int64_t step_us;
     uint32_t move; /* of the path, to which the current step belongs */
 };
 
 /* Describes an event of the built-in election that is worth a line below its step's heading, and
- * adds nothing for any other.  `last` says that it is the last event of its step. */
-static void describe_event(const struct event *event, const struct elect_config *elect, bool last,
-                           struct text *out) {
+ * adds nothing for any other.  `is_last` says that it is the last event of its step. */
+static void describe_event(const struct event *event, const struct elect_config *elect,
+                           bool is_last, struct text *out) {
     const bool is_heartbeat = event->message == MESSAGE_HEARTBEAT;
     switch (event->kind) {
     /* Faults are in the step's heading, and the violation is the reason of the verdict. */
@@ -64,7 +65,7 @@ static void describe_event(const struct event *event, const struct elect_config 
         return;
     case EVENT_DELIVER: /* if anything follows, that says the rest */
         /* A heartbeat that was sent straight to another node, and after which nothing happens. */
-        if (!last || !event->direct || !is_heartbeat || event->origin == event->to)
+        if (!is_last || !event->direct || !is_heartbeat || event->origin == event->to)
             return;
         text_addf(out, "%s does not answer", node_name(event->node));
         return;
@@ -72,8 +73,9 @@ static void describe_event(const struct event *event, const struct elect_config 
      * told. */
     case EVENT_SEND:
         if (event->copy_of == 0 &&
-            (event->why == WHY_BETTER || event->why == WHY_FREE_SOON || reason_refuses(event->why)))
-            event_describe_answer(event, out);
+            (event->reason == REASON_HIGHER_PRIORITY || event->reason == REASON_VOTE_EXPIRING ||
+             reason_rejects_vote(event->reason)))
+            event_describe_reply(event, out);
         return;
     case EVENT_WRITE:
         /* Only a write that the shared store has refused is news. */
@@ -82,7 +84,7 @@ static void describe_event(const struct event *event, const struct elect_config 
         break;
     case EVENT_DROP:
         /* A lost message is a step of its own, whose heading says so. */
-        if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->reason == DROP_LOSS)
+        if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->drop_reason == DROP_LOSS)
             return;
         break;
     default:
@@ -92,12 +94,12 @@ static void describe_event(const struct event *event, const struct elect_config 
     event_describe(event, elect, out);
 }
 
-/* Returns whether a line "because ..." is printed below an event; `why` is its explanation.  The
- * other events give their own reason or need none, unless a rule that was broken on purpose
+/* Returns whether a line "because ..." is printed below an event; `explanation` is its explanation.
+ * The other events give their own reason or need none, unless a rule that was broken on purpose
  * (--break) made a difference. */
-static bool needs_reason(const struct event *event, const struct why *why) {
-    for (int i = 0; i < why->count; i++) {
-        if (why->line[i].kind == WHY_IS_BROKEN)
+static bool needs_reason(const struct event *event, const struct explanation *explanation) {
+    for (int i = 0; i < explanation->count; i++) {
+        if (explanation->line[i].kind == EXPLANATION_BROKEN)
             return true;
     }
 
@@ -113,8 +115,8 @@ static bool needs_reason(const struct event *event, const struct why *why) {
  *     13     30 ms  A > C heartbeat of B, term 1 arrives
  *           C votes for B in term 1 (valid for 50 ms)
  *             because C is bound by no earlier vote */
-static void tell_step(struct path_writer *self, const struct explore_step *step, size_t first) {
-    struct why why;
+static void print_step(struct path_writer *self, const struct explore_step *step, size_t first) {
+    struct explanation explanation;
     const struct history *history = &self->history;
     text_addf(&self->steps, "%4d  %8s  %s\n", step->number, short_time(step->now_us).data,
               step->heading);
@@ -132,46 +134,46 @@ static void tell_step(struct path_writer *self, const struct explore_step *step,
         if (step->number == 0)
             continue;
 
-        why_look(history, &self->cursor, i, &why);
-        if (!needs_reason(&event, &why))
+        explanation_from_history(history, &self->cursor, i, &explanation);
+        if (!needs_reason(&event, &explanation))
             continue;
 
-        why_add_short(&why, &reason);
+        explanation_add_short(&explanation, &reason);
         if (reason.length > 0)
             text_addf(&self->steps, "            because %s\n", reason.data);
     }
 
-    if (step->number == self->path.loop)
+    if (step->number == self->path.loop_start)
         text_add(&self->steps, "----- what follows can repeat for ever -----\n");
 }
 
 /* Is called for each step of the built-in election's replay: gives its events to the monitor and
  * tells it.  In a counterexample to liveness, it adds a note at the step after which no more
  * faults happen.  `context` is the path_writer. */
-static void take_step(void *context, const struct explore_step *step) {
+static void on_election_step(void *context, const struct explore_step *step) {
     struct path_writer *self = context;
     struct explore_path *path = &self->path;
     const size_t first = self->history.count;
-    for (int i = 0; i < step->events; i++)
+    for (int i = 0; i < step->event_count; i++)
         monitor_event(&self->monitor, &step->event[i]);
     /* Steps beyond the path's length only repeat its loop. */
     if (step->number <= path->length)
-        tell_step(self, step, first);
+        print_step(self, step, first);
 
     path->violation.t_us = step->now_us;
-    if (!step->calm || !property_is_liveness(path->violation.property))
+    if (!step->ends_faults || !property_is_liveness(path->violation.property))
         return;
 
     /* A livelock breaks nothing at any one moment, so a replay opens at this note. */
     struct command note = { .kind = COMMAND_NOTE, .from = NODE_NONE, .to = NODE_NONE };
     struct event event;
-    if (path->loop >= 0) {
+    if (path->loop_start >= 0) {
         text_format(note.note, sizeof note.note,
                     "from here on the next %d steps can repeat for ever",
-                    path->length - path->loop);
+                    path->length - path->loop_start);
     } else {
         text_format(note.note, sizeof note.note, "from here on no further fault%s",
-                    path->race ? ", and yet terms keep rising" : "");
+                    path->has_unbounded_terms ? ", and yet terms keep rising" : "");
     }
 
     make_event_command(&event, step->now_us, &note);
@@ -184,7 +186,7 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     *path = self->check->election.path;
     /* This only derives the timers again, in a larger unit that gives readable times. */
     (void)explore_configure(&path->config,
-                            path->config.drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
+                            path->config.has_drift ? SHOWN_UNIT_DRIFT_US : SHOWN_UNIT_US);
 
     *header = (struct trace_header){ .subject = header->subject,
                                      .engine = ENGINE_CHECK,
@@ -202,18 +204,18 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
     /* That something never ends shows only in the graph of all states; the rest the judges of the
      * trace must confirm. */
     const bool liveness = property_is_liveness(path->violation.property);
-    monitor_init(&self->monitor, header, &self->judged);
-    self->monitor.judged = liveness ? 0 : UINT32_C(1) << path->violation.property;
+    monitor_init(&self->monitor, header, &self->checked_sink);
+    self->monitor.checked_properties = liveness ? 0 : UINT32_C(1) << path->violation.property;
     trace_file_begin(&self->trace, header, trace);
-    explore_replay(path, take_step, self);
+    explore_replay(path, on_election_step, self);
 
-    const bool verified = self->found || liveness;
+    const bool verified = self->has_violation || liveness;
     /* Add the violation that the events alone do not show. */
-    if (!self->found)
-        monitor_violation(&self->monitor, &path->violation);
+    if (!self->has_violation)
+        monitor_add_violation(&self->monitor, &path->violation);
     trace_file_end(&self->trace, &self->monitor.verdict);
     history_close(&self->history);
-    if (path->race)
+    if (path->has_unbounded_terms)
         text_add(&self->steps,
                  "----- and so on: the search followed it until terms were too far apart -----\n");
     if (verified)
@@ -226,13 +228,13 @@ static enum err replay_election(struct path_writer *self, FILE *trace, struct er
 
 /* Tells an event of a counterexample of programs.  The first line of a step says what happened
  * and has the step's number; the others say what came of it. */
-static void tell_program_event(struct path_writer *self, const struct event *event) {
+static void print_program_event(struct path_writer *self, const struct event *event) {
     const enum event_kind kind = event->kind;
     if (kind == EVENT_VIOLATION)
         return;
 
     /* With a clock, several steps may have the same time. */
-    const uint32_t move = self->check->program.replaying;
+    const uint32_t move = self->check->program.replay_step;
     if (event->t_us > self->step_us || move != self->move) {
         self->move = move;
         self->step_us = event->t_us;
@@ -245,7 +247,7 @@ static void tell_program_event(struct path_writer *self, const struct event *eve
     if (kind == EVENT_START)
         return;
     if (kind == EVENT_LEASE &&
-        (!self->check->program.method.timed || event->lease_until_us == TIME_NEVER))
+        (!self->check->program.method.is_timed || event->lease_until_us == TIME_NEVER))
         return;
     if (kind == EVENT_STOP && self->lines <= 1)
         return; /* the line before has said it */
@@ -259,7 +261,7 @@ static void tell_program_event(struct path_writer *self, const struct event *eve
     event_describe(event, &self->monitor.header.elect, &line);
     if (kind == EVENT_SEND)
         event_add_body(event, &line);
-    if (kind == EVENT_DROP && self->check->program.loses_repeat)
+    if (kind == EVENT_DROP && self->check->program.is_dropping_repeat)
         text_add(&line, ", since it holds no message twice in a row");
     if (self->lines++ > 0)
         text_addf(&self->steps, "          %s\n", line.data);
@@ -273,51 +275,51 @@ static enum err replay_programs(struct path_writer *self, FILE *trace, struct er
     text_addf(&self->steps, "   0  %8s  all start at once\n", short_time(0).data);
     self->lines = 1;
 
-    monitor_init(&self->monitor, &check->header, &self->judged);
-    self->monitor.judged = UINT32_C(1) << check->broken;
+    monitor_init(&self->monitor, &check->header, &self->checked_sink);
+    self->monitor.checked_properties = UINT32_C(1) << check->violated;
     trace_file_begin(&self->trace, &check->header, trace);
     const bool replayed = program_check_replay(check, &self->monitor.sink);
 
     /* Let the time pass for which the judges still wait, as when two nodes have just begun to
      * lead.  TIME_PAST says that they wait for nothing. */
-    const int64_t open_us = monitor_open_us(&self->monitor, self->monitor.state.now_us);
-    if (open_us != TIME_PAST)
-        monitor_time(&self->monitor, open_us + 1);
+    const int64_t pending_us = monitor_pending_until_us(&self->monitor, self->monitor.state.now_us);
+    if (pending_us != TIME_PAST)
+        monitor_check_deadlines(&self->monitor, pending_us + 1);
     trace_file_end(&self->trace, &self->monitor.verdict);
     return replayed ? ERR_NONE : err_describe(info, ERR_NO_MEMORY, "out of memory");
 }
 
-static void take_judged_event(struct event_sink *sink, const struct event *event) {
+static void on_checked_event(struct event_sink *sink, const struct event *event) {
     struct path_writer *self = (struct path_writer *)sink;
     trace_file_event(&self->trace, event);
-    if (check_has_programs(self->check))
-        tell_program_event(self, event);
+    if (model_check_has_programs(self->check))
+        print_program_event(self, event);
     else
         history_add(&self->history, event);
     if (event->kind != EVENT_VIOLATION)
         return;
 
     self->check->violation = *event;
-    self->found = true;
-    self->monitor.judged = 0; /* once is enough */
+    self->has_violation = true;
+    self->monitor.checked_properties = 0; /* once is enough */
 }
 
-enum err counterexample_replay(struct check *check, struct err_info *info) {
-    static const char rest[] = "...\nthe trace has the other steps\n";
+enum err counterexample_replay(struct model_check *check, struct err_info *info) {
+    static const char truncation_note[] = "...\nthe trace has the other steps\n";
     struct path_writer *self = calloc(1, sizeof *self);
     if (self == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
-    self->judged.put = take_judged_event;
+    self->checked_sink.put = on_checked_event;
     self->check = check;
-    self->steps = text_in(check->steps, sizeof check->steps - sizeof rest);
+    self->steps = text_init(check->steps, sizeof check->steps - sizeof truncation_note);
 
-    FILE *trace = check->trace != NULL ? fopen(check->trace, "we") : NULL;
-    const enum err err = check_has_programs(check) ? replay_programs(self, trace, info)
-                                                   : replay_election(self, trace, info);
-    check->has_trace = trace != NULL && fclose(trace) == 0 && self->trace.failure == 0;
-    if (self->steps.cut)
-        text_copy(check->steps + self->steps.length, sizeof rest, rest);
+    FILE *trace = check->trace_path != NULL ? fopen(check->trace_path, "we") : NULL;
+    const enum err err = model_check_has_programs(check) ? replay_programs(self, trace, info)
+                                                         : replay_election(self, trace, info);
+    check->has_trace = trace != NULL && fclose(trace) == 0 && self->trace.write_errno == 0;
+    if (self->steps.truncated)
+        text_copy(check->steps + self->steps.length, sizeof truncation_note, truncation_note);
 
     free(self);
     return err;

@@ -6,4 +6,4 @@
 
 /* Replays what the search has found before the judges of a trace, and fills in the rest of *check.
  * ERR_NO_MEMORY; ERR_TRACE if the judges find no violation. */
-enum err counterexample_replay(struct check *check, struct err_info *info);
+enum err counterexample_replay(struct model_check *check, struct err_info *info);

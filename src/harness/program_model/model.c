@@ -34,10 +34,10 @@ enum { KILL = 1, LOSS = 1 << 4, DUPLICATE = 1 << 8, RESIGN = 1 << 12 };
 
 /* The entry of a term holds three sets of nodes, which begin at these bits. */
 enum {
-    LED = 0,                            /* have said that they lead in it */
-    MAY_HAVE_LED = EXPLORE_NODES_MAX,   /* crashed before saying so; without terms, have sent */
-    FOLLOWED = 2 * EXPLORE_NODES_MAX,   /* are followed in it, but had not led by then */
-    SET = (1 << EXPLORE_NODES_MAX) - 1, /* the mask of one set */
+    LED = 0,                          /* have said that they lead in it */
+    MAY_HAVE_LED = EXPLORE_NODES_MAX, /* crashed before saying so; without terms, have sent */
+    FOLLOWED = 2 * EXPLORE_NODES_MAX, /* are followed in it, but had not led by then */
+    NODE_SET_MASK = (1 << EXPLORE_NODES_MAX) - 1, /* the mask of one set */
 };
 _Static_assert(FOLLOWED + EXPLORE_NODES_MAX <= 16, "three sets fit into an entry");
 
@@ -53,14 +53,14 @@ struct expander {
     const uint16_t *state;
     uint16_t *next; /* the state after the current move */
     struct successors *out;
-    bool alone;            /* programs may be asked */
-    bool unknown;          /* an answer is not in the cache; if alone, message sets have failed */
+    bool is_exclusive;     /* programs may be asked */
+    bool has_cache_miss;   /* an answer is not in the cache; if alone, message sets have failed */
     uint32_t added, moves; /* with message sets: messages that were new, and moves so far */
     /* Without out->next, only one move is wanted: the first, or the first that matches.  end_move()
      * writes it to `found`, and then sets that pointer to NULL unless it draws. */
     struct transition *found;
-    const struct action *only; /* of this kind and outcome; NULL: any */
-    uint8_t broken;            /* or ANY_MOVE */
+    const struct action *filter; /* of this kind and outcome; NULL: any */
+    uint8_t violated;            /* or ANY_MOVE */
     uint64_t fingerprint;
     uint32_t rank; /* of the move that has been drawn so far */
 };
@@ -69,31 +69,32 @@ struct expander {
  * RESIGN.
  * BOUND_MAX, 15, is the mask of four bits. */
 static unsigned faults_left(const struct explorer *self, const uint16_t *state, unsigned unit) {
-    return state[self->budget] / unit & BOUND_MAX;
+    return state[self->budget_offset] / unit & BOUND_MAX;
 }
 
 /* Returns the budget of faults at the start, packed as in a state. */
-static uint16_t whole_budget(const struct explorer *self) {
+static uint16_t initial_budget(const struct explorer *self) {
     const uint8_t *bound = self->check->config.bound;
     return (uint16_t)(bound[BOUND_KILLS] * KILL + bound[BOUND_LOSSES] * LOSS +
                       bound[BOUND_DUPLICATES] * DUPLICATE + bound[BOUND_RESIGNS] * RESIGN);
 }
 
-int model_faults(const struct explorer *self, const uint16_t *state) {
+int model_fault_count(const struct explorer *self, const uint16_t *state) {
     int faults = 0;
     /* No count is above its bound, so the subtraction never borrows from the next four bits. */
-    for (int used = whole_budget(self) - state[self->budget]; used > 0; used >>= 4)
+    for (int used = initial_budget(self) - state[self->budget_offset]; used > 0; used >>= 4)
         faults += used & BOUND_MAX;
-    if (self->tells != 0)
-        faults += self->check->config.tells - state[self->tells];
+    if (self->injections_offset != 0)
+        faults += self->check->config.max_injections - state[self->injections_offset];
     return faults;
 }
 
 /* ---- links ---- */
 
 /* Removes the first message from the link on which the action's message arrives. */
-static void take_first(const struct explorer *self, uint16_t *state, const struct action *action) {
-    uint16_t *link = state + model_link_at(self, action->from, action->node);
+static void dequeue_message(const struct explorer *self, uint16_t *state,
+                            const struct action *action) {
+    uint16_t *link = state + model_link_offset(self, action->from, action->node);
     for (int i = 1; i < self->channel; i++)
         link[i - 1] = link[i];
     link[self->channel - 1] = 0;
@@ -104,14 +105,14 @@ static void take_first(const struct explorer *self, uint16_t *state, const struc
 static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
                                   const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
-    const uint64_t done = step->outcome[action->outcome].done;
+    const uint64_t done = step->outcome[action->outcome].done_mask;
     struct lost_sends lost = { 0 };
 
-    for (const struct send *send = step->send; send < step->send + step->sends; send++) {
+    for (const struct send *send = step->send; send < step->send + step->send_count; send++) {
         if ((done >> send->bit & 1) == 0)
             continue;
 
-        uint16_t *link = state + model_link_at(self, action->node, send->to);
+        uint16_t *link = state + model_link_offset(self, action->node, send->to);
         int count = 0;
         while (count < self->channel && link[count] != 0)
             count++;
@@ -126,85 +127,88 @@ static struct lost_sends send_all(const struct explorer *self, uint16_t *state,
         lost.repeated |= (uint64_t)repeated << send->bit;
         /* Only a second, slower search sets tracks_full, since the flag makes more states. */
         if (!repeated && self->tracks_full)
-            state[self->full] = 1;
+            state[self->full_offset] = 1;
     }
 
     return lost;
 }
 
-struct lost_sends model_overflow(const struct explorer *self, const uint16_t *before,
-                                 struct action action) {
+struct lost_sends model_lost_sends(const struct explorer *self, const uint16_t *before,
+                                   struct action action) {
     uint16_t state[STATE_LENGTH_MAX] = { 0 };
     if (before != NULL)
         memcpy(state, before, (size_t)self->length * sizeof *state);
     /* The delivered message makes space first; a duplicated one stays on its link. */
     if (action.kind == ACTION_DELIVER)
-        take_first(self, state, &action);
+        dequeue_message(self, state, &action);
     return send_all(self, state, &action);
 }
 
 /* ---- judging ---- */
 
-static bool is_judged(const struct explorer *self, enum property property) {
-    return explore_judges(&self->check->config, property);
+static bool is_checked(const struct explorer *self, enum property property) {
+    return explore_checks_property(&self->check->config, property);
 }
 
 /* Returns the offset in a state of the entry for a term.
  * Each term number has self->names entries: one, or if terms are named, one for no name and one
  * for each node.  term % TERM_NAMES is that index. */
-static int term_at(const struct explorer *self, uint32_t term) {
+static int term_offset(const struct explorer *self, uint32_t term) {
     if (term == TERM_NONE)
-        return self->links - 1;
+        return self->links_offset - 1;
     const uint32_t name = term_is_named(term) ? term % TERM_NAMES : 0;
-    return self->terms + (int)term_number(term) * self->names + (int)name;
+    return self->terms_offset + (int)term_number(term) * self->entries_per_term + (int)name;
 }
 
 /* Has the node led, or may it have, in the term whose entry is at offset `at`?  Leading without
  * a term counts for every term, and if `at` is the entry for no term, every term counts. */
 static bool has_led(const struct explorer *self, const uint16_t *state, uint8_t node, int at) {
-    const int none = self->links - 1;
+    const int none = self->links_offset - 1;
     unsigned sets = state[at] | state[none];
-    for (int i = self->terms; at == none && i < none; i++)
+    for (int i = self->terms_offset; at == none && i < none; i++)
         sets |= state[i];
     return ((sets >> LED | sets >> MAY_HAVE_LED) >> node & 1) != 0;
 }
 
 /* Notes in the entry of its term that the action's node leads, or whom it follows.  Returns true
  * if it is the second node to lead in that term, which violates S1. */
-static bool note_leader(struct explorer *self, uint16_t *state, const struct action *action) {
+static bool record_leader(struct explorer *self, uint16_t *state, const struct action *action) {
     const struct step *step = &self->cache.step[action->step];
-    const int at = term_at(self, step->term);
-    const unsigned me = 1u << action->node;
-    const bool whole = action->outcome == 0;
+    const int at = term_offset(self, step->term);
+    const unsigned node_bit = 1u << action->node;
+    const bool is_complete = action->outcome == 0;
 
     /* Without terms, any message may have asked for the lead, so nobody is wrong to follow. */
-    if (step->term == TERM_NONE && step->outcome[action->outcome].sends > 0 &&
-        (state[at] & me) == 0 && is_judged(self, PROPERTY_S6))
-        state[at] = (uint16_t)((state[at] & ~(me << FOLLOWED)) | me << MAY_HAVE_LED);
+    if (step->term == TERM_NONE && step->outcome[action->outcome].send_count > 0 &&
+        (state[at] & node_bit) == 0 && is_checked(self, PROPERTY_KNOWN_LEADER))
+        state[at] = (uint16_t)((state[at] & ~(node_bit << FOLLOWED)) | node_bit << MAY_HAVE_LED);
 
-    if (step->leads && (state[at] & me) == 0) {
+    if (step->is_leader && (state[at] & node_bit) == 0) {
         /* It has not said so in this term, or has crashed first; but others may have heard from
          * it. */
-        if (!whole || !step->claims) {
-            if (whole || step->outcome[action->outcome].sends > 0)
-                state[at] |= me << MAY_HAVE_LED;
+        if (!is_complete || !step->reports_leading) {
+            if (is_complete || step->outcome[action->outcome].send_count > 0)
+                state[at] |= node_bit << MAY_HAVE_LED;
             return false;
         }
 
         /* Message sets allow more than real links, so a leader there proves nothing. */
-        if (!self->led && !self->check->sets)
-            self->led = true;
-        /* LED is 0, so `& SET` and `me` need no shift.  Leaders without terms cannot violate S1. */
-        const bool second = (state[at] & SET) != 0 && step->term != TERM_NONE;
-        state[at] = (uint16_t)((state[at] & ~(me << MAY_HAVE_LED | me << FOLLOWED)) | me);
-        if (second && is_judged(self, PROPERTY_S1))
+        if (!self->has_seen_leader && !self->check->uses_sets)
+            self->has_seen_leader = true;
+        /* LED is 0, so `& SET` and `node_bit` need no shift.  Leaders without terms cannot violate
+         * S1. */
+        const bool second = (state[at] & NODE_SET_MASK) != 0 && step->term != TERM_NONE;
+        state[at] =
+            (uint16_t)((state[at] & ~(node_bit << MAY_HAVE_LED | node_bit << FOLLOWED)) | node_bit);
+        if (second && is_checked(self, PROPERTY_ELECTION_SAFETY))
             return true;
     }
 
-    /* If it follows a node that has not led yet, follows_no_leader() will watch that node. */
-    if (whole && step->follows != NODE_NONE && is_judged(self, PROPERTY_S6) &&
-        !has_led(self, state, step->follows, at)) {
-        state[at] |= 1u << step->follows << FOLLOWED;
+    /* If it follows a node that has not led yet, violates_known_leader() will watch that node. */
+    if (is_complete && step->followed_leader != NODE_NONE &&
+        is_checked(self, PROPERTY_KNOWN_LEADER) &&
+        !has_led(self, state, step->followed_leader, at)) {
+        state[at] |= 1u << step->followed_leader << FOLLOWED;
     }
 
     return false;
@@ -212,49 +216,50 @@ static bool note_leader(struct explorer *self, uint16_t *state, const struct act
 
 /* Is a message in flight, or may one have been lost?  It may if a link has been full, or if a
  * crash or a loss was spent: those are the units of the budget below DUPLICATE. */
-static bool has_news(const struct explorer *self, const uint16_t *state) {
-    bool news =
-        state[self->full] != 0 || (whole_budget(self) - state[self->budget]) % DUPLICATE > 0;
-    for (int i = self->links; i < self->length; i++)
-        news |= state[i] != 0;
-    return news;
+static bool may_have_pending_message(const struct explorer *self, const uint16_t *state) {
+    bool is_pending = state[self->full_offset] != 0 ||
+                      (initial_budget(self) - state[self->budget_offset]) % DUPLICATE > 0;
+    for (int i = self->links_offset; i < self->length; i++)
+        is_pending |= state[i] != 0;
+    return is_pending;
 }
 
 /* Is it ruled out that a node which has not led was chosen, in the term whose entry is at offset
  * `at`?  It is if another node has led that term.  Without terms it is if the node has sent no
- * message, which note_leader() records only for a node that reports no term. */
-static bool cannot_be_chosen(const struct explorer *self, const uint16_t *state, uint8_t node,
-                             int at) {
-    if (at == self->links - 1)
+ * message, which record_leader() records only for a node that reports no term. */
+static bool cannot_be_elected(const struct explorer *self, const uint16_t *state, uint8_t node,
+                              int at) {
+    if (at == self->links_offset - 1)
         return self->cache.local[state[node]].reported.term == TERM_NONE;
-    return (state[at] >> LED & SET) != 0;
+    return (state[at] >> LED & NODE_SET_MASK) != 0;
 }
 
 /* Returns whether S6 is violated: a node is followed in a term in which it has not led, and
  * never can.  Once that node has gone on to a later term the question is settled, and its mark
  * is taken out of `state`.  `action` has led from `before` to `state`, and has left its node in
  * `term`. */
-static bool follows_no_leader(const struct explorer *self, const uint16_t *before, uint16_t *state,
-                              const struct action *action, uint32_t term) {
-    for (int at = self->terms; at < self->links; at++) {
+static bool violates_known_leader(const struct explorer *self, const uint16_t *before,
+                                  uint16_t *state, const struct action *action, uint32_t term) {
+    for (int at = self->terms_offset; at < self->links_offset; at++) {
         const unsigned followed = state[at] >> FOLLOWED;
         for (uint8_t leader = 0; followed >> leader != 0; leader++) {
             if ((followed >> leader & 1) == 0)
                 continue;
 
             /* Sets cannot tell whether news is still to come. */
-            const bool is_refuted = cannot_be_chosen(self, state, leader, at);
-            if (self->check->sets && is_refuted)
+            const bool is_refuted = cannot_be_elected(self, state, leader, at);
+            if (self->check->uses_sets && is_refuted)
                 return true;
-            if (self->check->sets)
+            if (self->check->uses_sets)
                 continue;
 
-            /* `in` is the term of this entry: the inverse of term_at(). */
-            const uint32_t number = (uint32_t)((at - self->terms) / self->names);
-            const uint32_t name = (uint32_t)((at - self->terms) % self->names);
-            const uint32_t in =
-                self->names == 1 ? number : term_with_name(number, NODE_NONE) + name;
-            const bool later = term != TERM_NONE && at != self->links - 1 && term > in;
+            /* `entry_term` is the term of this entry: the inverse of term_offset(). */
+            const uint32_t number = (uint32_t)((at - self->terms_offset) / self->entries_per_term);
+            const uint32_t name = (uint32_t)((at - self->terms_offset) % self->entries_per_term);
+            const uint32_t entry_term =
+                self->entries_per_term == 1 ? number : term_with_name(number, NODE_NONE) + name;
+            const bool later =
+                term != TERM_NONE && at != self->links_offset - 1 && term > entry_term;
             const bool settled = leader == action->node && later;
 
             /* It is no violation yet while the followed node may still learn that it has won: a
@@ -262,12 +267,12 @@ static bool follows_no_leader(const struct explorer *self, const uint16_t *befor
              * on to a later term, a message must be able to explain that. */
             /* `before` is NULL only at the start, where `term` is TERM_NONE and so nothing is
              * settled. */
-            bool excused = has_news(self, settled ? before : state);
+            bool is_exempt = may_have_pending_message(self, settled ? before : state);
             if (settled)
-                excused |= action->kind != ACTION_WAKE;
+                is_exempt |= action->kind != ACTION_WAKE;
             for (int node = 0; !settled && node < self->nodes; node++)
-                excused |= self->cache.local[state[node]].waits;
-            if (is_refuted && !excused && !has_led(self, state, leader, at))
+                is_exempt |= self->cache.local[state[node]].has_timer;
+            if (is_refuted && !is_exempt && !has_led(self, state, leader, at))
                 return true;
             if (settled)
                 state[at] &= (uint16_t) ~(1u << leader << FOLLOWED);
@@ -289,21 +294,21 @@ static inline uint16_t *begin_move(const struct expander *self) {
 /* For a random walk: returns whether this move replaces the one drawn so far.  A violation beats
  * all others, then comes the sort of move that is wanted, then a message, then a wake or
  * revival, and last a fault.  Within a sort, a random number decides. */
-static bool is_drawn(struct expander *self, const struct action *action) {
-    enum { FAULT, OF_NODE, OF_LINK, WANTED, VIOLATION };
-    const int budget = self->scope.explorer->budget;
-    uint32_t sort = action->from == NODE_NONE ? OF_NODE : OF_LINK;
-    if (self->next[budget] != self->state[budget] || action->kind == ACTION_TELL)
-        sort = FAULT;
-    /* scope.wanted is drawn anew for each step: FAULT, OF_NODE, or a higher number. */
-    if (sort == self->scope.wanted)
-        sort = WANTED;
-    if (action->broken != PROPERTY_COUNT)
-        sort = VIOLATION;
+static bool wins_draw(struct expander *self, const struct action *action) {
+    enum { FAULT, NODE_MOVE, LINK_MOVE, PREFERRED, VIOLATION };
+    const int budget = self->scope.explorer->budget_offset;
+    uint32_t move_class = action->from == NODE_NONE ? NODE_MOVE : LINK_MOVE;
+    if (self->next[budget] != self->state[budget] || action->kind == ACTION_INJECT)
+        move_class = FAULT;
+    /* scope.wanted is drawn anew for each step: FAULT, NODE_MOVE, or a higher number. */
+    if (move_class == self->scope.preferred_class)
+        move_class = PREFERRED;
+    if (action->violated != PROPERTY_COUNT)
+        move_class = VIOLATION;
 
     /* The sort is in the high bits, so it counts first.  The rank is never 0, which means no
      * move. */
-    const uint32_t rank = sort << 24 | (1 + rng_below(self->scope.rng, 1 << 16));
+    const uint32_t rank = move_class << 24 | (1 + rng_below(self->scope.rng, 1 << 16));
     if (rank > self->rank)
         self->rank = rank;
     return rank == self->rank;
@@ -316,17 +321,17 @@ static void end_move(struct expander *self, const struct action *action) {
     struct explorer *explorer = self->scope.explorer;
     struct successors *out = self->out;
     const uint16_t bytes = (uint16_t)((size_t)explorer->length * sizeof *self->next);
-    if (out->next != NULL && action->broken != PROPERTY_COUNT) {
-        if (self->scope.sets && out->violation != 0)
+    if (out->next != NULL && action->violated != PROPERTY_COUNT) {
+        if (self->scope.uses_sets && out->violation_rank != 0)
             return; /* one is enough */
         /* The lowest rank is reported: the first property, and then the fewest faults. */
         const uint32_t rank =
-            (action->broken + 1u) << 8 | (uint32_t)model_faults(explorer, self->next);
-        if (out->violation == 0 || rank < out->violation)
-            out->violation = rank;
+            (action->violated + 1u) << 8 | (uint32_t)model_fault_count(explorer, self->next);
+        if (out->violation_rank == 0 || rank < out->violation_rank)
+            out->violation_rank = rank;
 
         /* A successor without bytes is counted as a transition, but not followed. */
-        successors_add(out, (struct successor){ .fault = true });
+        successors_add(out, (struct successor){ .is_fault = true });
         return;
     }
 
@@ -335,22 +340,22 @@ static void end_move(struct expander *self, const struct action *action) {
         return;
     /* With message sets, a move that changes nothing is left out, and too many moves are a
      * failure. */
-    if (action->broken == PROPERTY_COUNT && action->step != 0 && self->scope.sets) {
+    if (action->violated == PROPERTY_COUNT && action->step != 0 && self->scope.uses_sets) {
         if (memcmp(self->next, self->state, bytes) == 0)
             return;
-        self->unknown |= ++self->moves > SET_MOVES_MAX;
-        if (self->unknown)
+        self->has_cache_miss |= ++self->moves > SET_MOVES_MAX;
+        if (self->has_cache_miss)
             return;
     }
 
     const struct local *local = &explorer->cache.local[self->next[action->node]];
-    if (self->scope.guided && action->broken == PROPERTY_COUNT && !local->on_path)
+    if (self->scope.is_guided && action->violated == PROPERTY_COUNT && !local->is_on_path)
         return;
 
     /* The search expects the new state at the end of its buffer, at states + used. */
     uint16_t *chosen = (uint16_t *)(out->states + out->used);
-    if (self->scope.symmetric)
-        (void)model_symmetry_choose(explorer, self->next, chosen);
+    if (self->scope.uses_symmetry)
+        (void)model_symmetry_canonicalize(explorer, self->next, chosen);
     else
         memcpy(chosen, self->next, bytes);
 
@@ -359,12 +364,12 @@ static void end_move(struct expander *self, const struct action *action) {
         return;
     }
 
-    bool matches = self->broken == ANY_MOVE || self->broken == action->broken;
-    if (self->only != NULL)
-        matches &= self->only->kind == action->kind && self->only->outcome == action->outcome;
+    bool matches = self->violated == ANY_MOVE || self->violated == action->violated;
+    if (self->filter != NULL)
+        matches &= self->filter->kind == action->kind && self->filter->outcome == action->outcome;
     if (self->fingerprint != 0)
         matches &= self->fingerprint == search_fingerprint(chosen, bytes);
-    if (self->scope.rng != NULL ? !is_drawn(self, action) : !matches)
+    if (self->scope.rng != NULL ? !wins_draw(self, action) : !matches)
         return;
 
     self->found->action = *action;
@@ -375,16 +380,16 @@ static void end_move(struct expander *self, const struct action *action) {
 }
 
 /* May another fault of this kind happen?  `unit` is KILL, LOSS, DUPLICATE or RESIGN. */
-static bool may_fail(const struct expander *self, unsigned unit) {
-    return !self->scope.calm && faults_left(self->scope.explorer, self->state, unit) > 0;
+static bool has_fault_budget(const struct expander *self, unsigned unit) {
+    return !self->scope.is_fault_free && faults_left(self->scope.explorer, self->state, unit) > 0;
 }
 
 /* Returns whether the search does not go on into a term: its number is above `highest`, or it
  * has a name and states are laid out without names. */
-static bool is_beyond(const struct explorer *self, uint32_t term, uint32_t highest) {
+static bool exceeds_term_bound(const struct explorer *self, uint32_t term, uint32_t highest) {
     if (term == TERM_NONE)
         return false;
-    return term_number(term) > highest || (term_is_named(term) && self->names == 1);
+    return term_number(term) > highest || (term_is_named(term) && self->entries_per_term == 1);
 }
 
 /* Returns the step with which a node answers an input.  Returns 0 and sets self->unknown if the
@@ -392,112 +397,116 @@ static bool is_beyond(const struct explorer *self, uint32_t term, uint32_t highe
  * wrong. */
 static inline uint32_t step_for(struct expander *self, uint8_t node, uint32_t input) {
     struct cache *cache = &self->scope.explorer->cache;
-    const struct node_question question = { self->state[node],
-                                            timed_now_ms(self->scope.explorer, self->state),
-                                            input };
-    uint32_t step = cache_lookup(cache, question);
-    if (step == 0 && self->alone)
-        step = cache_step(cache, question, self->scope.sets ? QUESTION_SPECULATIVE : QUESTION_REAL);
-    if (self->scope.sets && step != 0 && cache->step[step].wrong)
+    const struct node_query query = { self->state[node],
+                                      timed_now_ms(self->scope.explorer, self->state), input };
+    uint32_t step = cache_lookup(cache, query);
+    if (step == 0 && self->is_exclusive)
+        step = cache_step(cache, query, self->scope.uses_sets ? QUERY_SPECULATIVE : QUERY_REAL);
+    if (self->scope.uses_sets && step != 0 && cache->step[step].is_invalid)
         step = 0;
 
-    self->unknown |= step == 0;
+    self->has_cache_miss |= step == 0;
     return step;
 }
 
 /* With message sets: adds a message to its link in self->next, and counts it if it is new there. */
 static inline void add_message(struct expander *self, uint8_t from, struct send send) {
     struct explorer *explorer = self->scope.explorer;
-    uint16_t *set = self->next + model_link_at(explorer, from, send.to);
-    const uint16_t with = cache_set_with(&explorer->cache, *set, send.body, self->alone);
+    uint16_t *set = self->next + model_link_offset(explorer, from, send.to);
+    const uint16_t with = cache_set_with(&explorer->cache, *set, send.body, self->is_exclusive);
     self->added += with != *set;
-    self->unknown |= with == 0 || self->added > SET_GROWTH_MAX;
+    self->has_cache_miss |= with == 0 || self->added > SET_GROWTH_MAX;
     *set = with;
 }
 
 /* Spends a crash of a node in `state`, whose local state is the caller's to set. */
 static void count_crash(const struct explorer *self, uint16_t *state, uint8_t node) {
-    state[self->budget] -= KILL;
-    if (self->crashes != 0)
-        state[self->crashes + node]++;
+    state[self->budget_offset] -= KILL;
+    if (self->crashes_offset != 0)
+        state[self->crashes_offset + node]++;
 }
 
 /* Forgets the crashes of nodes that can never start again, so that more states are equal. */
 static void forget_crashes(const struct explorer *self, uint16_t *state) {
-    if (self->crashes == 0 || faults_left(self, state, KILL) > 0)
+    if (self->crashes_offset == 0 || faults_left(self, state, KILL) > 0)
         return;
     for (int node = 0; node < self->nodes; node++) {
-        if (self->cache.local[state[node]].alive)
-            state[self->crashes + node] = 0;
+        if (self->cache.local[state[node]].is_alive)
+            state[self->crashes_offset + node] = 0;
     }
 }
 
 /* Does a step leave everything as it is? */
-static bool is_idle(const struct explorer *self, const struct step *step) {
-    const bool sets_time = step->wake_ms != DURATION_KEPT || step->lease_ms != DURATION_KEPT;
-    return step->outcome[0].local == step->local && step->outcome[0].done == 0 &&
-           !(self->now != 0 && sets_time);
+static bool is_noop(const struct explorer *self, const struct step *step) {
+    const bool sets_time =
+        step->wake_ms != DURATION_UNCHANGED || step->lease_ms != DURATION_UNCHANGED;
+    return step->outcome[0].local == step->local && step->outcome[0].done_mask == 0 &&
+           !(self->now_offset != 0 && sets_time);
 }
 
 /* Gives the action's node an input, and makes a move for each outcome of its answer: the whole
  * answer, and crashes in the middle while the budget allows them.  Each move is judged. */
-static void give_input(struct expander *self, struct action action, uint32_t input) {
+static void apply_input(struct expander *self, struct action action, uint32_t input) {
     struct explorer *explorer = self->scope.explorer;
-    const bool calm = self->scope.calm;
+    const bool fault_free = self->scope.is_fault_free;
     action.step = step_for(self, action.node, input);
     if (action.step == 0)
         return;
 
     const struct step *step = &explorer->cache.step[action.step];
-    if (step->wrong || (step->term_falls && is_judged(explorer, PROPERTY_S3))) {
+    if (step->is_invalid ||
+        (step->term_decreases && is_checked(explorer, PROPERTY_VOTE_AND_TERM))) {
         /* A calm search does not follow a wrong answer, and does not report it either. */
-        if (calm && step->wrong)
+        if (fault_free && step->is_invalid)
             return;
-        action.broken = step->wrong ? PROPERTY_N1 : PROPERTY_S3;
+        action.violated = step->is_invalid ? PROPERTY_NODE_PROTOCOL : PROPERTY_VOTE_AND_TERM;
         (void)begin_move(self);
         end_move(self, &action);
         return;
     }
 
     /* A move into a term beyond the bound is only counted, but it may still settle S6. */
-    if (is_beyond(explorer, step->term, self->scope.terms)) {
-        self->out->beyond_terms++;
-        if (calm)
+    if (exceeds_term_bound(explorer, step->term, self->scope.max_term)) {
+        self->out->beyond_term_bound++;
+        if (fault_free)
             return;
 
-        action.broken = PROPERTY_S6;
-        if (follows_no_leader(explorer, self->state, begin_move(self), &action, step->term))
+        action.violated = PROPERTY_KNOWN_LEADER;
+        if (violates_known_leader(explorer, self->state, begin_move(self), &action, step->term))
             end_move(self, &action);
         return;
     }
 
     /* To tell a node what it ignores would only use up the bound. */
-    if (action.kind == ACTION_TELL && is_idle(explorer, step))
+    if (action.kind == ACTION_INJECT && is_noop(explorer, step))
         return;
 
     /* --set whole-answers rules out crashes in the middle of an answer. */
-    const bool crashes = may_fail(self, KILL) && !explorer->check->config.whole_answers;
-    for (const uint32_t count = crashes ? step->outcomes : 1; action.outcome < count;
+    const bool crashes =
+        has_fault_budget(self, KILL) && !explorer->check->config.has_atomic_responses;
+    for (const uint32_t count = crashes ? step->outcome_count : 1; action.outcome < count;
          action.outcome++) {
-        const struct outcome_of_step *outcome = &step->outcome[action.outcome];
+        const struct step_outcome *outcome = &step->outcome[action.outcome];
         uint16_t *next = begin_move(self);
         if (action.kind == ACTION_DELIVER)
-            take_first(explorer, next, &action);
+            dequeue_message(explorer, next, &action);
         if (action.kind == ACTION_DUPLICATE)
-            next[explorer->budget] -= DUPLICATE;
+            next[explorer->budget_offset] -= DUPLICATE;
         if (action.kind == ACTION_RESIGN)
-            next[explorer->budget] -= RESIGN;
-        if (action.kind == ACTION_TELL)
-            next[explorer->tells]--;
+            next[explorer->budget_offset] -= RESIGN;
+        if (action.kind == ACTION_INJECT)
+            next[explorer->injections_offset]--;
         if (action.outcome > 0)
             count_crash(explorer, next, action.node);
         next[action.node] = outcome->local;
         forget_crashes(explorer, next);
-        const bool overlaps = explorer->now != 0 && timed_take(explorer, next, action.node, step);
+        const bool overlaps =
+            explorer->now_offset != 0 && timed_apply_step(explorer, next, action.node, step);
         /* With message sets, a node that has sent any message of an answer has sent them all. */
-        for (int i = 0; self->scope.sets && outcome->sends > 0 && i < step->sends; i++)
+        for (int i = 0; self->scope.uses_sets && outcome->send_count > 0 && i < step->send_count;
+             i++)
             add_message(self, action.node, step->send[i]);
-        const uint64_t lost = self->scope.sets ? 0 : send_all(explorer, next, &action).all;
+        const uint64_t lost = self->scope.uses_sets ? 0 : send_all(explorer, next, &action).all;
         if (lost != 0)
             self->out->overflows += (uint64_t)__builtin_popcountll(lost);
 
@@ -505,19 +514,19 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
         const uint32_t term = action.outcome == 0 ? step->term : TERM_NONE;
         /* A leader that a calm search meets within the user's bound on terms shows that nodes
          * can lead. */
-        if (calm && step->claims &&
-            !is_beyond(explorer, term, explorer->check->config.highest_term))
-            explorer->led = true;
-        if (calm)
-            action.broken = step->leads ? PROPERTY_L1 : PROPERTY_COUNT;
-        else if (note_leader(explorer, next, &action))
-            action.broken = PROPERTY_S1;
-        else if (overlaps && is_judged(explorer, PROPERTY_S2))
-            action.broken = PROPERTY_S2;
-        else if (follows_no_leader(explorer, self->state, next, &action, term))
-            action.broken = PROPERTY_S6;
+        if (fault_free && step->reports_leading &&
+            !exceeds_term_bound(explorer, term, explorer->check->config.highest_term))
+            explorer->has_seen_leader = true;
+        if (fault_free)
+            action.violated = step->is_leader ? PROPERTY_RECOVERY : PROPERTY_COUNT;
+        else if (record_leader(explorer, next, &action))
+            action.violated = PROPERTY_ELECTION_SAFETY;
+        else if (overlaps && is_checked(explorer, PROPERTY_SINGLE_LEADER))
+            action.violated = PROPERTY_SINGLE_LEADER;
+        else if (violates_known_leader(explorer, self->state, next, &action, term))
+            action.violated = PROPERTY_KNOWN_LEADER;
         else
-            action.broken = PROPERTY_COUNT;
+            action.violated = PROPERTY_COUNT;
         end_move(self, &action);
     }
 }
@@ -527,33 +536,33 @@ static void give_input(struct expander *self, struct action action, uint32_t inp
  * arrive. */
 static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) {
     const struct explorer *explorer = self->scope.explorer;
-    const uint16_t body = self->state[model_link_at(explorer, from, to)];
+    const uint16_t body = self->state[model_link_offset(explorer, from, to)];
     if (body == 0)
         return;
 
-    struct action action = { ACTION_DELIVER, to, from, .broken = PROPERTY_COUNT };
-    const bool alive = explorer->cache.local[self->state[to]].alive;
-    if (self->scope.sets) {
+    struct action action = { ACTION_DELIVER, to, from, .violated = PROPERTY_COUNT };
+    const bool alive = explorer->cache.local[self->state[to]].is_alive;
+    if (self->scope.uses_sets) {
         const struct value_set *sets = explorer->cache.set;
         action.kind = ACTION_FROM_SET;
         for (uint16_t set = body; alive && set != 0; set = sets[set].rest)
-            give_input(self, action, (uint32_t)from << 16 | sets[set].highest);
+            apply_input(self, action, (uint32_t)from << 16 | sets[set].highest);
         return;
     }
 
     if (alive) {
-        give_input(self, action, (uint32_t)from << 16 | body);
+        apply_input(self, action, (uint32_t)from << 16 | body);
         action.kind = ACTION_DUPLICATE;
-        if (may_fail(self, DUPLICATE))
-            give_input(self, action, (uint32_t)from << 16 | body);
-        if (!may_fail(self, LOSS))
+        if (has_fault_budget(self, DUPLICATE))
+            apply_input(self, action, (uint32_t)from << 16 | body);
+        if (!has_fault_budget(self, LOSS))
             return;
     }
 
-    action.kind = alive ? ACTION_LOSE : ACTION_TO_DEAD;
-    take_first(explorer, begin_move(self), &action);
+    action.kind = alive ? ACTION_LOSE : ACTION_DELIVER_TO_DOWN;
+    dequeue_message(explorer, begin_move(self), &action);
     if (alive)
-        self->next[explorer->budget] -= LOSS;
+        self->next[explorer->budget_offset] -= LOSS;
     end_move(self, &action);
 }
 
@@ -561,57 +570,61 @@ static inline void expand_link(struct expander *self, uint8_t from, uint8_t to) 
 static void expand_node(struct expander *self, uint8_t node) {
     const struct explorer *explorer = self->scope.explorer;
     const struct local *local = &explorer->cache.local[self->state[node]];
-    struct action action = { ACTION_WAKE, node, NODE_NONE, .broken = PROPERTY_COUNT };
-    if (local->waits && (explorer->now == 0 || timed_is_due(explorer, self->state, node)))
-        give_input(self, action, INPUT_WAKE);
-    if (local->alive)
+    struct action action = { ACTION_WAKE, node, NODE_NONE, .violated = PROPERTY_COUNT };
+    if (local->has_timer &&
+        (explorer->now_offset == 0 || timed_is_due(explorer, self->state, node)))
+        apply_input(self, action, INPUT_WAKE);
+    if (local->is_alive)
         return;
 
     /* If only one crash may happen, states need no counter: it was this node's. */
-    const unsigned crashes = explorer->crashes != 0 ? self->state[explorer->crashes + node] : 1;
+    const unsigned crashes =
+        explorer->crashes_offset != 0 ? self->state[explorer->crashes_offset + node] : 1;
     action.kind = ACTION_REVIVE;
-    give_input(self, action, INPUT_INIT + 1 + crashes);
+    apply_input(self, action, INPUT_INIT + 1 + crashes);
 }
 
 /* Makes the move in which a node crashes between two answers. */
 static void expand_kill(struct expander *self, uint8_t node) {
     struct explorer *explorer = self->scope.explorer;
-    if (!may_fail(self, KILL) || !explorer->cache.local[self->state[node]].alive)
+    if (!has_fault_budget(self, KILL) || !explorer->cache.local[self->state[node]].is_alive)
         return;
 
     uint16_t *next = begin_move(self);
-    next[node] = cache_killed(&explorer->cache, self->state[node]);
+    next[node] = cache_after_crash(&explorer->cache, self->state[node]);
     count_crash(explorer, next, node);
     forget_crashes(explorer, next);
-    if (explorer->now != 0)
-        (void)timed_take(explorer, next, node, NULL);
-    end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .broken = PROPERTY_COUNT });
+    if (explorer->now_offset != 0)
+        (void)timed_apply_step(explorer, next, node, NULL);
+    end_move(self, &(struct action){ ACTION_KILL, node, NODE_NONE, .violated = PROPERTY_COUNT });
 }
 
 /* Makes the moves in which a leader is asked to resign. */
 static void expand_resign(struct expander *self, uint8_t node) {
     const struct local *local = &self->scope.explorer->cache.local[self->state[node]];
-    const struct action action = { ACTION_RESIGN, node, NODE_NONE, .broken = PROPERTY_COUNT };
-    if (may_fail(self, RESIGN) && reported_leads(&local->reported))
-        give_input(self, action, INPUT_HAND_OVER);
+    const struct action action = { ACTION_RESIGN, node, NODE_NONE, .violated = PROPERTY_COUNT };
+    if (has_fault_budget(self, RESIGN) && reported_is_leader(&local->reported))
+        apply_input(self, action, INPUT_RESIGN_REQUEST);
 }
 
 /* Makes the moves in which a node is told one of the messages of --tell. */
-static void expand_tell(struct expander *self, uint8_t node, uint8_t message) {
+static void expand_inject(struct expander *self, uint8_t node, uint8_t message) {
     const struct explorer *explorer = self->scope.explorer;
-    const struct action action = { ACTION_TELL, node, NODE_NONE, PROPERTY_COUNT,
+    const struct action action = { ACTION_INJECT, node, NODE_NONE, PROPERTY_COUNT,
                                    .message = message };
-    if (explorer->tells == 0 || self->state[explorer->tells] == 0 || self->scope.calm)
+    if (explorer->injections_offset == 0 || self->state[explorer->injections_offset] == 0 ||
+        self->scope.is_fault_free)
         return;
-    if (explorer->cache.local[self->state[node]].alive)
-        give_input(self, action, INPUT_TELL + (uint32_t)message);
+    if (explorer->cache.local[self->state[node]].is_alive)
+        apply_input(self, action, INPUT_INJECTED + (uint32_t)message);
 }
 
 /* With a clock: makes the move in which time passes. */
 static void expand_wait(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
-    if (explorer->now != 0 && timed_wait(explorer, begin_move(self), self->scope.any_delay))
-        end_move(self, &(struct action){ ACTION_WAIT, 0, NODE_NONE, .broken = PROPERTY_COUNT });
+    if (explorer->now_offset != 0 &&
+        timed_advance(explorer, begin_move(self), self->scope.allows_any_delay))
+        end_move(self, &(struct action){ ACTION_WAIT, 0, NODE_NONE, .violated = PROPERTY_COUNT });
 }
 
 /* ---- message sets ----
@@ -634,18 +647,20 @@ static void expand_wait(struct expander *self) {
 void model_start_sets(struct explorer *self) {
     struct cache *cache = &self->cache;
     uint16_t *start = self->path->state;
-    self->check->sets = true;
+    self->check->uses_sets = true;
     self->tried_sets = true;
     if (self->symmetry != NULL)
         (void)model_symmetry_holds(self); /* asks for the images of all steps */
-    memset(start + self->links, 0, (size_t)(self->length - self->links) * sizeof *start);
+    memset(start + self->links_offset, 0,
+           (size_t)(self->length - self->links_offset) * sizeof *start);
 
-    for (const struct step *step = cache->step + 1; step <= cache->step + cache->steps; step++) {
+    for (const struct step *step = cache->step + 1; step <= cache->step + cache->step_count;
+         step++) {
         const uint8_t from = cache->local[step->local].node;
-        for (int i = 0; i < step->sends && !step->wrong; i++) {
+        for (int i = 0; i < step->send_count && !step->is_invalid; i++) {
             const struct send send = step->send[i];
-            uint16_t *link = start + model_link_at(self, from, send.to);
-            uint16_t *stale = self->stale[from * self->nodes + send.to];
+            uint16_t *link = start + model_link_offset(self, from, send.to);
+            uint16_t *stale = self->stale_sets[from * self->nodes + send.to];
             if (step->input == INPUT_INIT + 1)
                 *link = cache_set_with(cache, *link, send.body, true);
             /* The message is stale in every higher term.  One without a term (TERM_NONE, the
@@ -660,47 +675,47 @@ void model_start_sets(struct explorer *self) {
 static inline void add_replies(struct expander *self, uint8_t node, uint32_t input) {
     const uint32_t number = step_for(self, node, input);
     const struct step *step = &self->scope.explorer->cache.step[number];
-    if (number == 0 || step->sends == 0 || step->outcome[0].local != self->state[node])
+    if (number == 0 || step->send_count == 0 || step->outcome[0].local != self->state[node])
         return;
-    for (int i = 0; i < step->sends; i++)
+    for (int i = 0; i < step->send_count; i++)
         add_message(self, node, step->send[i]);
 }
 
 /* With message sets: makes the one move that adds all stale messages, and all replies that
  * change no node, until nothing more can be added.  Returns true if the state is to have no
  * other moves: this one was made, or an answer is unknown. */
-static bool add_missing(struct expander *self) {
+static bool saturate_sets(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
     const struct value_set *sets = explorer->cache.set;
     const uint16_t *next = begin_move(self);
 
-    for (uint32_t before = UINT32_MAX; self->added != before && !self->unknown;) {
+    for (uint32_t before = UINT32_MAX; self->added != before && !self->has_cache_miss;) {
         before = self->added;
         for (uint8_t to = 0; to < explorer->nodes; to++) {
             const struct local *local = &explorer->cache.local[self->state[to]];
             const uint32_t term = term_number(local->reported.term);
-            if (local->waits)
+            if (local->has_timer)
                 add_replies(self, to, INPUT_WAKE);
 
             for (uint8_t from = 0; from < explorer->nodes; from++) {
-                const uint16_t *stale = explorer->stale[from * explorer->nodes + to];
+                const uint16_t *stale = explorer->stale_sets[from * explorer->nodes + to];
                 /* A node that reports no term (TERM_NONE, the highest number) has no stale
                  * messages. */
                 uint16_t set = term > EXPLORE_TERMS_MAX ? 0 : stale[term];
                 for (; set != 0; set = sets[set].rest)
                     add_message(self, from, (struct send){ .to = to, .body = sets[set].highest });
 
-                set = local->alive ? next[model_link_at(explorer, from, to)] : 0;
+                set = local->is_alive ? next[model_link_offset(explorer, from, to)] : 0;
                 for (; set != 0; set = sets[set].rest)
                     add_replies(self, to, (uint32_t)from << 16 | sets[set].highest);
             }
         }
     }
 
-    if (self->added == 0 || self->unknown)
-        return self->unknown;
+    if (self->added == 0 || self->has_cache_miss)
+        return self->has_cache_miss;
 
-    end_move(self, &(struct action){ .broken = PROPERTY_COUNT });
+    end_move(self, &(struct action){ .violated = PROPERTY_COUNT });
     return true;
 }
 
@@ -710,10 +725,10 @@ static bool add_missing(struct expander *self) {
  * the one that is found first is shown. */
 static void expand_all(struct expander *self) {
     const struct explorer *explorer = self->scope.explorer;
-    if (self->scope.sets && add_missing(self))
+    if (self->scope.uses_sets && saturate_sets(self))
         return;
 
-    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, KILL); node++)
+    for (uint8_t node = 0; node < explorer->nodes && has_fault_budget(self, KILL); node++)
         expand_kill(self, node);
 
     for (uint8_t from = 0; from < explorer->nodes; from++) {
@@ -723,47 +738,49 @@ static void expand_all(struct expander *self) {
 
     for (uint8_t node = 0; node < explorer->nodes; node++)
         expand_node(self, node);
-    for (uint8_t node = 0; node < explorer->nodes && may_fail(self, RESIGN); node++)
+    for (uint8_t node = 0; node < explorer->nodes && has_fault_budget(self, RESIGN); node++)
         expand_resign(self, node);
     for (uint8_t message = 0; message < explorer->check->config.message_count; message++) {
         for (uint8_t node = 0; node < explorer->nodes; node++)
-            expand_tell(self, node, message);
+            expand_inject(self, node, message);
     }
 
     expand_wait(self);
 }
 
-bool model_move(const struct scope *scope, struct transition *at, struct action wanted) {
+bool model_apply(const struct scope *scope, struct transition *at, struct action action) {
     /* Only the moves that share their input with the wanted one are made, so that no other answer
      * is asked for. */
     uint16_t before[STATE_LENGTH_MAX], next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     memcpy(before, at->state, (size_t)scope->explorer->length * sizeof *before);
     struct successors none = { .states = (uint8_t *)chosen };
-    struct expander self = { *scope, before, next, &none, .alone = true, .found = at };
-    self.only = &wanted;
-    self.broken = ANY_MOVE;
+    struct expander self = { *scope, before, next, &none, .is_exclusive = true, .found = at };
+    self.filter = &action;
+    self.violated = ANY_MOVE;
 
-    if (wanted.from != NODE_NONE)
-        expand_link(&self, wanted.from, wanted.node);
-    else if (wanted.kind == ACTION_KILL)
-        expand_kill(&self, wanted.node);
-    else if (wanted.kind == ACTION_RESIGN)
-        expand_resign(&self, wanted.node);
-    else if (wanted.kind == ACTION_TELL)
-        expand_tell(&self, wanted.node, wanted.message);
-    else if (wanted.kind == ACTION_WAIT)
+    if (action.from != NODE_NONE)
+        expand_link(&self, action.from, action.node);
+    else if (action.kind == ACTION_KILL)
+        expand_kill(&self, action.node);
+    else if (action.kind == ACTION_RESIGN)
+        expand_resign(&self, action.node);
+    else if (action.kind == ACTION_INJECT)
+        expand_inject(&self, action.node, action.message);
+    else if (action.kind == ACTION_WAIT)
         expand_wait(&self);
     else
-        expand_node(&self, wanted.node);
+        expand_node(&self, action.node);
     return self.found == NULL;
 }
 
-bool model_find(const struct scope *scope, struct transition *at, uint8_t broken,
-                uint64_t fingerprint) {
+bool model_find_move(const struct scope *scope, struct transition *at, uint8_t violated,
+                     uint64_t fingerprint) {
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
-    struct expander self = { *scope, at->state, next, &none, .alone = true, .found = at + 1 };
-    self.broken = broken;
+    struct expander self = {
+        *scope, at->state, next, &none, .is_exclusive = true, .found = at + 1
+    };
+    self.violated = violated;
     self.fingerprint = fingerprint;
     expand_all(&self);
     /* Callers ask only for moves that the search has made, so there must be one. */
@@ -773,11 +790,15 @@ bool model_find(const struct scope *scope, struct transition *at, uint8_t broken
 
 bool model_advance(struct explorer *explorer, struct transition *at, uint8_t from, uint8_t node,
                    bool *lost) {
-    const struct scope calm = { .explorer = explorer, .calm = true, .terms = UINT32_MAX };
+    const struct scope fault_free = { .explorer = explorer,
+                                      .is_fault_free = true,
+                                      .max_term = UINT32_MAX };
     uint16_t next[STATE_LENGTH_MAX], chosen[STATE_LENGTH_MAX];
     struct successors none = { .states = (uint8_t *)chosen };
-    struct expander self = { calm, at->state, next, &none, .alone = true, .found = at };
-    self.broken = ANY_MOVE;
+    struct expander self = {
+        fault_free, at->state, next, &none, .is_exclusive = true, .found = at
+    };
+    self.violated = ANY_MOVE;
     if (from == NODE_NONE)
         expand_node(&self, node);
     else
@@ -798,40 +819,41 @@ static int add_part(struct explorer *self, bool needed, int count) {
 
 /* Sets the offsets of the parts of a state.  All that belongs to single nodes comes before
  * `budget`. */
-static void lay_out(struct explorer *self) {
+static void compute_layout(struct explorer *self) {
     const struct explore_config *config = &self->check->config;
-    const bool timed = self->check->method.timed;
+    const bool timed = self->check->method.is_timed;
     self->nodes = config->elect.nodes;
     self->channel = config->channel;
-    self->names = self->cache.named_terms ? self->nodes + 1 : 1;
+    self->entries_per_term = self->cache.has_named_terms ? self->nodes + 1 : 1;
 
     self->length = self->nodes;
-    self->crashes = add_part(self, config->bound[BOUND_KILLS] > 1, self->nodes);
-    self->wakes = add_part(self, timed, self->nodes);
-    self->leases = add_part(self, timed, self->nodes);
-    self->slow = add_part(self, timed, self->nodes);
-    self->budget = add_part(self, true, 1);
-    self->full = add_part(self, true, 1);
-    self->tells = add_part(self, config->message_count > 0, 1);
-    self->late = add_part(self, timed, 1);
-    self->now = add_part(self, timed, 1);
+    self->crashes_offset = add_part(self, config->bound[BOUND_KILLS] > 1, self->nodes);
+    self->wakes_offset = add_part(self, timed, self->nodes);
+    self->leases_offset = add_part(self, timed, self->nodes);
+    self->slow_offset = add_part(self, timed, self->nodes);
+    self->budget_offset = add_part(self, true, 1);
+    self->full_offset = add_part(self, true, 1);
+    self->injections_offset = add_part(self, config->message_count > 0, 1);
+    self->late_offset = add_part(self, timed, 1);
+    self->now_offset = add_part(self, timed, 1);
     /* The terms from 0 to the highest, and one entry for no term. */
-    self->terms = add_part(self, true, (config->highest_term + 1) * self->names + 1);
-    self->links = add_part(self, true, self->nodes * self->nodes * self->channel);
+    self->terms_offset =
+        add_part(self, true, (config->highest_term + 1) * self->entries_per_term + 1);
+    self->links_offset = add_part(self, true, self->nodes * self->nodes * self->channel);
 }
 
 bool model_start(struct explorer *self, struct transition *out) {
     const struct explore_config *config = &self->check->config;
     struct cache *cache = &self->cache;
-    lay_out(self);
+    compute_layout(self);
 
     struct action *action = &out->action;
-    *out = (struct transition){ .action = { .kind = ACTION_REVIVE, .broken = PROPERTY_COUNT } };
-    out->state[self->budget] = whole_budget(self);
-    if (self->tells != 0)
-        out->state[self->tells] = config->tells;
-    if (self->late != 0)
-        out->state[self->late] = config->bound[BOUND_LATE];
+    *out = (struct transition){ .action = { .kind = ACTION_REVIVE, .violated = PROPERTY_COUNT } };
+    out->state[self->budget_offset] = initial_budget(self);
+    if (self->injections_offset != 0)
+        out->state[self->injections_offset] = config->max_injections;
+    if (self->late_offset != 0)
+        out->state[self->late_offset] = config->bound[BOUND_LATE];
 
     for (; action->node < self->nodes; action->node++) {
         action->step = cache_first_step(cache, action->node);
@@ -839,13 +861,13 @@ bool model_start(struct explorer *self, struct transition *out) {
             return false;
 
         const struct step *step = &cache->step[action->step];
-        if (step->wrong)
-            action->broken = PROPERTY_N1;
+        if (step->is_invalid)
+            action->violated = PROPERTY_NODE_PROTOCOL;
         /* If terms turn out to have names, the caller starts again with a layout that has them. */
-        if (step->wrong || (cache->named_terms && self->names == 1))
+        if (step->is_invalid || (cache->has_named_terms && self->entries_per_term == 1))
             return false;
 
-        if (is_beyond(self, step->term, config->highest_term)) {
+        if (exceeds_term_bound(self, step->term, config->highest_term)) {
             return cache_fail(cache, ERR_USAGE,
                               text_temp("%s begins in term %u: raise --set terms",
                                         node_name(action->node), term_number(step->term)));
@@ -853,18 +875,19 @@ bool model_start(struct explorer *self, struct transition *out) {
 
         out->state[action->node] = step->outcome[0].local;
         (void)send_all(self, out->state, action);
-        const bool overlaps = self->now != 0 && timed_take(self, out->state, action->node, step);
-        if (note_leader(self, out->state, action))
-            action->broken = PROPERTY_S1;
-        else if (overlaps && is_judged(self, PROPERTY_S2))
-            action->broken = PROPERTY_S2;
-        if (action->broken != PROPERTY_COUNT)
+        const bool overlaps =
+            self->now_offset != 0 && timed_apply_step(self, out->state, action->node, step);
+        if (record_leader(self, out->state, action))
+            action->violated = PROPERTY_ELECTION_SAFETY;
+        else if (overlaps && is_checked(self, PROPERTY_SINGLE_LEADER))
+            action->violated = PROPERTY_SINGLE_LEADER;
+        if (action->violated != PROPERTY_COUNT)
             return false;
     }
 
-    if (follows_no_leader(self, NULL, out->state, action, TERM_NONE))
-        action->broken = PROPERTY_S6;
-    return action->broken == PROPERTY_COUNT;
+    if (violates_known_leader(self, NULL, out->state, action, TERM_NONE))
+        action->violated = PROPERTY_KNOWN_LEADER;
+    return action->violated == PROPERTY_COUNT;
 }
 
 /* ==== Symmetry: one state stands for all that differ only in the names of the nodes.
@@ -883,11 +906,11 @@ struct symmetry {
         uint8_t set[1 << EXPLORE_NODES_MAX];             /* what a set of nodes becomes */
         int link[EXPLORE_NODES_MAX * EXPLORE_NODES_MAX]; /* a link's new offset */
     } permutation[PERMUTATIONS_MAX];
-    uint32_t checked; /* steps */
-    bool broken;
+    uint32_t verified_steps; /* steps */
+    bool is_refuted;
     /* Computed on demand; 0: not yet. */
-    uint16_t orbit[TABLES][NUMBERS_MAX + 1]; /* [table][number]: the lowest of its images */
-    uint16_t image[];                        /* [number][table][permutation] */
+    uint16_t orbit[TABLES][CACHE_IDS_MAX + 1]; /* [table][number]: the lowest of its images */
+    uint16_t image[];                          /* [number][table][permutation] */
 };
 
 void model_symmetry_open(struct explorer *self) {
@@ -901,8 +924,8 @@ void model_symmetry_open(struct explorer *self) {
     }
 
     /* `image` needs as much space as `orbit` for each permutation. */
-    struct symmetry *symmetry =
-        cache_allocated(&self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
+    struct symmetry *symmetry = cache_check_allocation(
+        &self->cache, calloc(1, sizeof *symmetry + count * sizeof symmetry->orbit));
     self->symmetry = symmetry;
 
     /* of all tuples of nodes, in lexicographic order, keep those without a repetition */
@@ -914,15 +937,15 @@ void model_symmetry_open(struct explorer *self) {
         for (int node = nodes - 1; node >= 0; node--, digits /= (size_t)nodes) {
             p.to[node] = (uint8_t)(digits % (size_t)nodes);
             p.from[p.to[node]] = (uint8_t)node;
-            for (int set = 0; set <= SET; set++)
+            for (int set = 0; set <= NODE_SET_MASK; set++)
                 p.set[set] |= (set >> node & 1) << p.to[node];
         }
 
         /* Link i goes from node i / nodes to node i % nodes. */
         for (int i = 0; i < nodes * nodes; i++)
-            p.link[i] = model_link_at(self, p.to[i / nodes], p.to[i % nodes]);
+            p.link[i] = model_link_offset(self, p.to[i / nodes], p.to[i % nodes]);
         /* A tuple has no repetition if it maps the set of all nodes to itself. */
-        if (p.set[SET] == set_all((uint8_t)nodes).bits)
+        if (p.set[NODE_SET_MASK] == set_all((uint8_t)nodes).bits)
             symmetry->permutation[symmetry->count++] = p;
     }
 }
@@ -946,7 +969,7 @@ static inline uint16_t image_of(struct explorer *self, enum table table, int p, 
 static uint16_t compute_image(struct explorer *self, enum table table, int p, uint16_t number) {
     const uint8_t *to = self->symmetry->permutation[p].to;
     if (table == VALUES)
-        return cache_value(&self->cache, self->cache.value[number], to);
+        return cache_intern_value(&self->cache, self->cache.value[number], to);
     if (table == SETS) {
         const struct value_set set = self->cache.set[number];
         const uint16_t rest = image_of(self, SETS, p, set.rest);
@@ -964,7 +987,7 @@ static uint16_t compute_image(struct explorer *self, enum table table, int p, ui
 
     local.memory = image_of(self, VALUES, p, local.memory);
     local.stored = image_of(self, VALUES, p, local.stored);
-    return cache_local(&self->cache, &local);
+    return cache_intern_local(&self->cache, &local);
 }
 
 /* Returns the lowest of all images of a local state, value or set.  That number is the same for
@@ -989,27 +1012,27 @@ static inline uint32_t orbit_of(struct explorer *self, enum table table, uint16_
  * the renamed local state, and send the renamed messages, in the same order on each link. */
 static bool is_image(struct explorer *self, int p, const struct step *step, uint32_t i,
                      const struct step *other, uint32_t k) {
-    const struct outcome_of_step *outcome = &step->outcome[i];
-    uint64_t unmatched = other->outcome[k].done;
-    if (outcome->sends != other->outcome[k].sends)
+    const struct step_outcome *outcome = &step->outcome[i];
+    uint64_t unmatched = other->outcome[k].done_mask;
+    if (outcome->send_count != other->outcome[k].send_count)
         return false;
     if (image_of(self, LOCALS, p, outcome->local) != other->outcome[k].local)
         return false;
 
-    for (const struct send *send = step->send; send < step->send + step->sends; send++) {
-        if ((outcome->done >> send->bit & 1) == 0)
+    for (const struct send *send = step->send; send < step->send + step->send_count; send++) {
+        if ((outcome->done_mask >> send->bit & 1) == 0)
             continue;
 
         const uint8_t to = self->symmetry->permutation[p].to[send->to];
         /* Its twin is the first message of outcome k to the renamed receiver that is not matched
          * yet. */
-        const struct send *twin = other->send, *end = twin + other->sends;
-        while (twin < end && (twin->to != to || (unmatched >> twin->bit & 1) == 0))
-            twin++;
-        if (twin == end || twin->body != image_of(self, VALUES, p, send->body))
+        const struct send *match = other->send, *end = match + other->send_count;
+        while (match < end && (match->to != to || (unmatched >> match->bit & 1) == 0))
+            match++;
+        if (match == end || match->body != image_of(self, VALUES, p, send->body))
             return false;
 
-        unmatched &= ~(UINT64_C(1) << twin->bit);
+        unmatched &= ~(UINT64_C(1) << match->bit);
     }
 
     return true;
@@ -1029,28 +1052,28 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
 
     /* The renamed input may never occur in a run: a wrong answer to it disproves symmetry, but is
      * not blamed on the program. */
-    const struct node_question question = { local, cache->step[number].now_ms, input };
-    const uint32_t image =
-        cache->err == ERR_NONE ? cache_step(cache, question, QUESTION_SPECULATIVE) : 0;
+    const struct node_query query = { local, cache->step[number].now_ms, input };
+    const uint32_t image = cache->err == ERR_NONE ? cache_step(cache, query, QUERY_SPECULATIVE) : 0;
     if (image == 0)
         return false;
 
     const struct step *step = &cache->step[number], *other = &cache->step[image];
-    if (other->wrong || other->outcomes != step->outcomes)
+    if (other->is_invalid || other->outcome_count != step->outcome_count)
         return false;
-    if (other->term_falls != step->term_falls)
+    if (other->term_decreases != step->term_decreases)
         return false;
-    if (other->leads != step->leads || other->claims != step->claims)
+    if (other->is_leader != step->is_leader || other->reports_leading != step->reports_leading)
         return false;
-    if (self->now != 0 && (other->wake_ms != step->wake_ms || other->lease_ms != step->lease_ms))
+    if (self->now_offset != 0 &&
+        (other->wake_ms != step->wake_ms || other->lease_ms != step->lease_ms))
         return false;
 
     /* The outcomes are in the order of the answer's lines, which renaming may change. */
-    for (uint32_t i = 0; i < step->outcomes; i++) {
+    for (uint32_t i = 0; i < step->outcome_count; i++) {
         uint32_t k = 0;
-        while (k < other->outcomes && !is_image(self, p, step, i, other, k))
+        while (k < other->outcome_count && !is_image(self, p, step, i, other, k))
             k++;
-        if (k == other->outcomes)
+        if (k == other->outcome_count)
             return false;
     }
 
@@ -1059,45 +1082,45 @@ static bool is_symmetric_step(struct explorer *self, int p, uint32_t number) {
 
 bool model_symmetry_holds(struct explorer *self) {
     struct symmetry *symmetry = self->symmetry;
-    while (symmetry->checked < self->cache.steps && !symmetry->broken) {
-        if (self->cache.step[++symmetry->checked].wrong)
+    while (symmetry->verified_steps < self->cache.step_count && !symmetry->is_refuted) {
+        if (self->cache.step[++symmetry->verified_steps].is_invalid)
             continue;
         /* Permutation 0 is the identity. */
-        for (int p = 1; p < symmetry->count && !symmetry->broken; p++)
-            symmetry->broken = !is_symmetric_step(self, p, symmetry->checked);
+        for (int p = 1; p < symmetry->count && !symmetry->is_refuted; p++)
+            symmetry->is_refuted = !is_symmetric_step(self, p, symmetry->verified_steps);
     }
 
-    return !symmetry->broken;
+    return !symmetry->is_refuted;
 }
 
 void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, uint16_t *out) {
     const struct permutation *permutation = &self->symmetry->permutation[p];
     const uint8_t *set = permutation->set;
-    const int nodes = self->nodes, channel = self->channel, links = self->links;
+    const int nodes = self->nodes, channel = self->channel, links = self->links_offset;
     for (int i = 0; i < nodes; i++)
         out[permutation->to[i]] = image_of(self, LOCALS, p, state[i]);
 
-    /* Further parts with a number for each node; those of `slow` are sets of nodes. */
-    for (int part = nodes; part < self->budget; part += nodes) {
+    /* Further parts with a number for each node; those of `slow_offset` are sets of nodes. */
+    for (int part = nodes; part < self->budget_offset; part += nodes) {
         for (int i = 0; i < nodes; i++)
             out[part + permutation->to[i]] =
-                part == self->slow ? set[state[part + i]] : state[part + i];
+                part == self->slow_offset ? set[state[part + i]] : state[part + i];
     }
 
-    for (int i = self->budget; i < self->terms; i++)
+    for (int i = self->budget_offset; i < self->terms_offset; i++)
         out[i] = state[i];
     /* Rename the three sets of nodes in each term's entry. */
-    for (int i = self->terms; i < links; i++) {
+    for (int i = self->terms_offset; i < links; i++) {
         const unsigned sets = state[i];
-        out[i] = set[sets & SET];
-        if (sets <= SET)
+        out[i] = set[sets & NODE_SET_MASK];
+        if (sets <= NODE_SET_MASK)
             continue; /* the usual case */
-        out[i] |= set[sets >> MAY_HAVE_LED & SET] << MAY_HAVE_LED;
+        out[i] |= set[sets >> MAY_HAVE_LED & NODE_SET_MASK] << MAY_HAVE_LED;
         out[i] |= set[sets >> FOLLOWED] << FOLLOWED;
     }
 
     const uint16_t *link = state + links;
-    const enum table table = self->check->sets ? SETS : VALUES;
+    const enum table table = self->check->uses_sets ? SETS : VALUES;
     for (int i = 0; i < nodes * nodes; i++, link += channel) {
         uint16_t *image = out + permutation->link[i];
         for (int k = 0; k < channel; k++)
@@ -1105,12 +1128,12 @@ void model_symmetry_apply(struct explorer *self, int p, const uint16_t *state, u
     }
 }
 
-int model_symmetry_choose(struct explorer *self, const uint16_t *state, uint16_t *out) {
+int model_symmetry_canonicalize(struct explorer *self, const uint16_t *state, uint16_t *out) {
     /* It sorts the nodes by a hash that does not depend on names.  Where hashes are equal, several
      * permutations do that, and the one that gives the lowest state wins. */
     const int nodes = self->nodes, channel = self->channel;
-    const uint16_t *link = state + self->links;
-    const enum table table = self->check->sets ? SETS : VALUES;
+    const uint16_t *link = state + self->links_offset;
+    const enum table table = self->check->uses_sets ? SETS : VALUES;
     uint32_t hash[EXPLORE_NODES_MAX];
     /* The factors are arbitrary odd numbers that mix the bits; 16 is more than a link holds. */
     for (int i = 0; i < nodes; i++)
@@ -1162,30 +1185,31 @@ static void start(void *context, uint32_t index, struct successors *out) {
     struct expander self = { .scope = *scope, .state = scope->start, .out = out, .next = next };
     (void)index;
     (void)begin_move(&self);
-    end_move(&self, &(struct action){ .broken = PROPERTY_COUNT });
+    end_move(&self, &(struct action){ .violated = PROPERTY_COUNT });
 }
 
 /* Gives the search the successors of a state.  Programs can be asked only while this thread is
- * `alone`; if it is not and an answer is missing, EXPAND_ALONE asks the search to call again
- * when it is. */
-static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool alone,
+ * `is_exclusive`; if it is not and an answer is missing, EXPAND_RETRY_EXCLUSIVE asks the search to
+ * call again when it is. */
+static enum expansion expand(void *context, const uint8_t *state, size_t bytes, bool is_exclusive,
                              struct successors *out) {
     const struct scope *scope = context;
     uint16_t next[STATE_LENGTH_MAX];
-    struct expander self = { *scope, (const uint16_t *)state, next, out, .alone = alone };
+    struct expander self = { *scope, (const uint16_t *)state, next, out,
+                             .is_exclusive = is_exclusive };
     (void)bytes;
     expand_all(&self);
-    if (!alone)
-        return self.unknown ? EXPAND_ALONE : EXPANDED;
-    /* While alone, `unknown` means that message sets grew too much or met a wrong answer, or
+    if (!is_exclusive)
+        return self.has_cache_miss ? EXPAND_RETRY_EXCLUSIVE : EXPANDED;
+    /* While alone, `has_cache_miss` means that message sets grew too much or met a wrong answer, or
      * that the cache has an error already.  program_check_run() then tries again without sets. */
-    if (self.unknown)
+    if (self.has_cache_miss)
         cache_fail(&scope->explorer->cache, ERR_BUDGET, "message sets have failed");
 
     /* The search counts `bytes` towards its limit on memory: the cache, and the leaderless
      * states that are kept for judging L1. */
-    scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiet.end;
-    if (scope->symmetric && !model_symmetry_holds(scope->explorer))
+    scope->explorer->bytes = scope->explorer->cache.bytes + scope->explorer->quiescent.end;
+    if (scope->uses_symmetry && !model_symmetry_holds(scope->explorer))
         return EXPAND_ABORT;
 
     return scope->explorer->cache.err == ERR_NONE ? EXPANDED : EXPAND_ABORT;
@@ -1198,17 +1222,17 @@ static bool prepare(void *context) {
     struct explorer *self = scope->explorer;
     struct cache *cache = &self->cache;
 
-    for (uint32_t i = 1; i <= cache->locals; i++) {
-        (void)cache_killed(cache, (uint16_t)i);
-        if (scope->symmetric)
+    for (uint32_t i = 1; i <= cache->local_count; i++) {
+        (void)cache_after_crash(cache, (uint16_t)i);
+        if (scope->uses_symmetry)
             (void)orbit_of(self, LOCALS, (uint16_t)i);
     }
 
-    for (uint32_t i = 1; scope->symmetric && i <= cache->values; i++)
+    for (uint32_t i = 1; scope->uses_symmetry && i <= cache->value_count; i++)
         (void)orbit_of(self, VALUES, (uint16_t)i);
-    for (uint32_t i = 1; scope->symmetric && i <= cache->sets; i++)
+    for (uint32_t i = 1; scope->uses_symmetry && i <= cache->set_count; i++)
         (void)orbit_of(self, SETS, (uint16_t)i);
-    self->bytes = cache->bytes + self->quiet.end;
+    self->bytes = cache->bytes + self->quiescent.end;
     return cache->err == ERR_NONE;
 }
 
@@ -1220,13 +1244,14 @@ struct model model_for_search(struct scope *scope) {
     const size_t nodes = (size_t)self->nodes;
     const size_t inputs = nodes * (nodes + 1 + self->check->config.message_count);
     return (struct model){ .context = scope,
-                           .starts = 1,
+                           .initial_state_count = 1,
                            .successors_max = inputs * (2 * OUTCOMES_MAX + 1),
                            .bytes_max = (size_t)self->length * sizeof *scope->start,
                            .parallel_min = PARALLEL_MIN,
-                           .finish_level = !scope->calm && !scope->sets, /* else any will do */
+                           .finish_level =
+                               !scope->is_fault_free && !scope->uses_sets, /* else any will do */
                            .bytes = &self->bytes,
-                           .start = start,
+                           .initial_state = start,
                            .expand = expand,
                            .prepare = prepare };
 }

@@ -12,22 +12,22 @@
 
 /* ---- the built-in election ---- */
 
-static enum check_outcome outcome_of_election(const struct check *self) {
+static enum model_check_outcome outcome_of_election(const struct model_check *self) {
     const struct search_stats *stats = &self->stats;
     if (self->election.violated)
-        return CHECK_VIOLATED;
+        return MODEL_CHECK_VIOLATED;
     if (stats->limit != LIMIT_NONE)
-        return CHECK_STOPPED;
+        return MODEL_CHECK_STOPPED;
 
-    const bool is_partial = stats->overflows > 0 || self->election.liveness.unsure > 0 ||
-                            (stats->beyond_terms > 0 && !self->request.bounds_terms);
-    return is_partial ? CHECK_PARTIAL : CHECK_HOLDS;
+    const bool is_partial = stats->overflows > 0 || self->election.liveness.undecided_states > 0 ||
+                            (stats->beyond_term_bound > 0 && !self->request.has_term_bound);
+    return is_partial ? MODEL_CHECK_PARTIAL : MODEL_CHECK_PASSED;
 }
 
-static enum err search_election(struct check *self, struct err_info *info) {
+static enum err search_election(struct model_check *self, struct err_info *info) {
     const struct explore_config *config = &self->request.config;
-    if (model_request_complete(&self->request, &self->refusal) != ERR_NONE) {
-        self->outcome = CHECK_REFUSED;
+    if (model_request_complete(&self->request, &self->rejection) != ERR_NONE) {
+        self->outcome = MODEL_CHECK_REJECTED;
         return ERR_NONE;
     }
 
@@ -35,106 +35,109 @@ static enum err search_election(struct check *self, struct err_info *info) {
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
 
     self->stats = self->election.stats;
-    self->steps_found = self->election.path.length;
+    self->steps_before_shrinking = self->election.path.length;
     self->outcome = outcome_of_election(self);
     if (config->elect.policy == QUORUM_NONE)
-        self->unjudged.why[PROPERTY_L1] = UNJUDGED_QUORUM;
-    else if (!self->election.liveness.judged)
-        self->unjudged.why[PROPERTY_L1] = config->liveness ? UNJUDGED_STOPPED : UNJUDGED_LIVENESS;
+        self->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_NO_QUORUM;
+    else if (!self->election.liveness.is_checked)
+        self->unchecked.reason[PROPERTY_RECOVERY] =
+            config->checks_liveness ? UNCHECKED_STOPPED : UNCHECKED_NEEDS_LIVENESS;
 
     return ERR_NONE;
 }
 
 /* ---- programs ---- */
 
-static enum check_outcome outcome_of_programs(const struct program_check *found) {
+static enum model_check_outcome outcome_of_programs(const struct program_check *programs) {
     /* A signal may have reached the programs, too, and then it is no mistake that they end. */
-    if (signals_pending() != 0 && (found->forgets || found->broken == PROPERTY_N1))
-        return CHECK_STOPPED;
+    if (signals_pending() != 0 &&
+        (programs->has_memory_gap || programs->violated == PROPERTY_NODE_PROTOCOL))
+        return MODEL_CHECK_STOPPED;
 
-    if (found->forgets)
-        return CHECK_MEMORY_GAP;
-    if (found->broken != PROPERTY_COUNT)
-        return CHECK_VIOLATED;
-    if (found->doubt != UNJUDGED_NOT)
-        return CHECK_DOUBTFUL;
-    if (found->stats.limit != LIMIT_NONE)
-        return CHECK_STOPPED;
+    if (programs->has_memory_gap)
+        return MODEL_CHECK_MEMORY_GAP;
+    if (programs->violated != PROPERTY_COUNT)
+        return MODEL_CHECK_VIOLATED;
+    if (programs->inconclusive_reason != UNCHECKED_NONE)
+        return MODEL_CHECK_INCONCLUSIVE;
+    if (programs->stats.limit != LIMIT_NONE)
+        return MODEL_CHECK_STOPPED;
 
-    return found->led ? CHECK_HOLDS : CHECK_NEVER_LEADS;
+    return programs->has_seen_leader ? MODEL_CHECK_PASSED : MODEL_CHECK_NO_LEADER;
 }
 
 /* `command` is in use until program_check_close(). */
-static enum err search_programs(struct check *self, char *command, struct err_info *info) {
-    struct program_check *found = &self->program;
+static enum err search_programs(struct model_check *self, char *command, struct err_info *info) {
+    struct program_check *programs = &self->program;
     enum err err = programs_prepare(&self->header, command, info);
     if (err != ERR_NONE)
         return err;
 
-    found->header = self->header;
-    found->config = self->request.config;
-    err = program_check_run(found, command, &programs_launcher, &self->request.limits, info);
+    programs->header = self->header;
+    programs->config = self->request.config;
+    err = program_check_run(programs, command, &programs_launcher, &self->request.limits, info);
     if (err == ERR_USAGE || err == ERR_BUDGET) {
-        self->outcome = CHECK_REFUSED;
-        self->refusal = *info;
+        self->outcome = MODEL_CHECK_REJECTED;
+        self->rejection = *info;
         return ERR_NONE;
     }
 
-    self->header = found->header;
-    self->request.config = found->config;
-    self->stats = found->stats;
-    self->unjudged = found->unjudged;
-    self->outcome = outcome_of_programs(found);
+    self->header = programs->header;
+    self->request.config = programs->config;
+    self->stats = programs->stats;
+    self->unchecked = programs->unchecked;
+    self->outcome = outcome_of_programs(programs);
     return err;
 }
 
 /* ---- both ---- */
 
-static bool can_check(const struct check *self, enum property property) {
-    if (check_has_programs(self))
+static bool can_check(const struct model_check *self, enum property property) {
+    if (model_check_has_programs(self))
         return (PROGRAM_CHECK_PROPERTIES >> property & 1) != 0;
-    return property == PROPERTY_L1 || (property_info(property)->traits & FOR_CHECK) != 0;
+    return property == PROPERTY_RECOVERY ||
+           (property_info(property)->traits & IS_MODEL_CHECKED) != 0;
 }
 
 /* Adds the properties of these nodes at which the search has not looked at all. */
-static void note_unchecked(struct check *self) {
+static void mark_unchecked(struct model_check *self) {
     for (enum property property = 0; property < properties_in_use(); property++) {
-        enum unjudged_reason *why = &self->unjudged.why[property];
+        enum unchecked_reason *reason = &self->unchecked.reason[property];
         if (!property_applies(property, self->header.subject, QUORUM_MAJORITY))
             continue;
 
         /* The node protocol includes that `memory` is complete, which is tested last. */
-        if (property == PROPERTY_N1)
-            *why = self->stats.limit == LIMIT_INTERRUPT ? UNJUDGED_STOPPED : UNJUDGED_NOT;
+        if (property == PROPERTY_NODE_PROTOCOL)
+            *reason = self->stats.limit == LIMIT_INTERRUPT ? UNCHECKED_STOPPED : UNCHECKED_NONE;
         else if (!can_check(self, property))
-            *why = UNJUDGED_RUNS;
-        else if (!explore_judges(&self->request.config, property))
-            *why = UNJUDGED_UNASKED;
+            *reason = UNCHECKED_NEEDS_RUNS;
+        else if (!explore_checks_property(&self->request.config, property))
+            *reason = UNCHECKED_NOT_SELECTED;
     }
 }
 
-enum property check_failed_property(const struct check *self) {
-    if (self->outcome == CHECK_VIOLATED)
-        return check_has_programs(self) ? self->program.broken
-                                        : self->election.path.violation.property;
-    if (self->outcome == CHECK_MEMORY_GAP)
-        return PROPERTY_N1;
+enum property model_check_failed_property(const struct model_check *self) {
+    if (self->outcome == MODEL_CHECK_VIOLATED)
+        return model_check_has_programs(self) ? self->program.violated
+                                              : self->election.path.violation.property;
+    if (self->outcome == MODEL_CHECK_MEMORY_GAP)
+        return PROPERTY_NODE_PROTOCOL;
 
-    return self->outcome == CHECK_NEVER_LEADS ? PROPERTY_L1 : PROPERTY_COUNT;
+    return self->outcome == MODEL_CHECK_NO_LEADER ? PROPERTY_RECOVERY : PROPERTY_COUNT;
 }
 
-enum err check_run(struct check *self, struct err_info *info) {
-    const int64_t began_us = clock_now_us();
+enum err model_check_run(struct model_check *self, struct err_info *info) {
+    const int64_t start_us = clock_now_us();
     char command[PROGRAM_COMMAND_BYTES];
-    enum err err = check_has_programs(self) ? search_programs(self, command, info)
-                                            : search_election(self, info);
-    self->search_us = clock_now_us() - began_us;
-    self->is_from_walk = self->election.path.walked || self->program.walked;
-    note_unchecked(self);
+    enum err err = model_check_has_programs(self) ? search_programs(self, command, info)
+                                                  : search_election(self, info);
+    self->search_us = clock_now_us() - start_us;
+    self->is_from_walk = self->election.path.is_from_walk || self->program.is_from_walk;
+    mark_unchecked(self);
 
-    if (err == ERR_NONE && self->election.violated && self->request.shrinks)
+    if (err == ERR_NONE && self->election.violated && self->request.should_shrink)
         explore_shrink(&self->election, &self->request.limits);
-    if (err == ERR_NONE && self->outcome == CHECK_VIOLATED)
+    if (err == ERR_NONE && self->outcome == MODEL_CHECK_VIOLATED)
         err = counterexample_replay(self, info);
 
     program_check_close(&self->program);

@@ -15,47 +15,47 @@
 #include "core/trace/header.h"
 #include "core/trace/property.h"
 
-enum check_outcome {
-    CHECK_HOLDS,       /* in all states within the bounds */
-    CHECK_STOPPED,     /* by stats.limit */
-    CHECK_PARTIAL,     /* it has come to its end, but had to leave moves out */
-    CHECK_DOUBTFUL,    /* see program.doubt */
-    CHECK_REFUSED,     /* see `refusal` */
-    CHECK_VIOLATED,    /* only this one has a counterexample */
-    CHECK_MEMORY_GAP,  /* see program.gap */
-    CHECK_NEVER_LEADS, /* in any state */
+enum model_check_outcome {
+    MODEL_CHECK_PASSED,       /* in all states within the bounds */
+    MODEL_CHECK_STOPPED,      /* by stats.limit */
+    MODEL_CHECK_PARTIAL,      /* it has come to its end, but had to leave moves out */
+    MODEL_CHECK_INCONCLUSIVE, /* see program.doubt */
+    MODEL_CHECK_REJECTED,     /* see `rejection` */
+    MODEL_CHECK_VIOLATED,     /* only this one has a counterexample */
+    MODEL_CHECK_MEMORY_GAP,   /* see program.gap */
+    MODEL_CHECK_NO_LEADER,    /* in any state */
 };
 
-enum { CHECK_STEPS_BYTES = 1 << 17 };
+enum { COUNTEREXAMPLE_TEXT_BYTES = 1 << 17 };
 
-struct check {
+struct model_check {
     /* The caller sets these three and zeroes the rest. */
     struct model_request request; /* the search completes its config */
     struct trace_header header;   /* it becomes that of the counterexample */
-    const char *trace;            /* the file for that, or NULL */
+    const char *trace_path;       /* the file for that, or NULL */
 
-    enum check_outcome outcome;
-    struct err_info refusal; /* why these nodes cannot be explored */
+    enum model_check_outcome outcome;
+    struct err_info rejection; /* why these nodes cannot be explored */
     struct search_stats stats;
     int64_t search_us; /* real time */
-    struct unjudged unjudged;
+    struct unchecked unchecked;
     struct explore_result election;
     struct program_check program; /* one of these two stays zero */
 
     /* The counterexample. */
     struct event violation;
-    int steps_found; /* before that of the election was shrunk */
+    int steps_before_shrinking; /* before that of the election was shrunk */
     bool is_from_walk;
     bool has_trace;
-    char steps[CHECK_STEPS_BYTES]; /* lines */
+    char steps[COUNTEREXAMPLE_TEXT_BYTES]; /* lines */
 };
 
 /* ERR_NO_MEMORY, and the errors of starting a program and of counterexample_replay(). */
-enum err check_run(struct check *self, struct err_info *info);
+enum err model_check_run(struct model_check *self, struct err_info *info);
 
 /* Returns the property that the nodes have failed, or PROPERTY_COUNT. */
-enum property check_failed_property(const struct check *self);
+enum property model_check_failed_property(const struct model_check *self);
 
-static inline bool check_has_programs(const struct check *self) {
+static inline bool model_check_has_programs(const struct model_check *self) {
     return self->header.subject->runs_command;
 }

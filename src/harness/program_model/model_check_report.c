@@ -21,10 +21,10 @@
 #include "runtime/io/interrupt.h"
 #include "runtime/io/writer.h"
 
-enum { WORDS_BYTES = 4000 };
-enum { MANY_ANSWERS = 20000 }; /* a Raft of five nodes has fewer */
+enum { DESCRIPTION_BYTES = 4000 };
+enum { MANY_RESPONSES = 20000 }; /* a Raft of five nodes has fewer */
 
-static const char *limit_name(const struct check *self) {
+static const char *limit_name(const struct model_check *self) {
     static const char *const names[] = { [LIMIT_NONE] = "none",
                                          [LIMIT_STATES] = "states",
                                          [LIMIT_MEMORY] = "memory",
@@ -32,9 +32,9 @@ static const char *limit_name(const struct check *self) {
     return signals_pending() != 0 ? "interrupted" : names[self->stats.limit];
 }
 
-static int count_steps(const struct check *self) {
-    return check_has_programs(self) ? (int)(self->program.steps - self->program.waits)
-                                    : self->election.path.length;
+static int count_steps(const struct model_check *self) {
+    return model_check_has_programs(self) ? (int)(self->program.steps - self->program.wait_steps)
+                                          : self->election.path.length;
 }
 
 /* ---- what was searched ---- */
@@ -47,72 +47,74 @@ static void add_faults(const struct explore_config *config, struct text *out) {
     }
 }
 
-static void add_bounds(const struct check *self, struct text *out) {
+static void add_bounds(const struct model_check *self, struct text *out) {
     const struct explore_config *config = &self->request.config;
     add_faults(config, out);
 
     if (config->message_count > 0)
-        text_addf(out, ",tells=%d", config->tells);
-    if (self->program.has_terms || self->request.bounds_terms)
+        text_addf(out, ",tells=%d", config->max_injections);
+    if (self->program.has_terms || self->request.has_term_bound)
         text_addf(out, ",terms=%d", config->highest_term);
-    if (check_has_programs(self) || config->bound[BOUND_PAUSES] > 0)
+    if (model_check_has_programs(self) || config->bound[BOUND_PAUSES] > 0)
         text_addf(out, ",channel=%d", config->channel);
-    if (self->program.method.timed && config->until_ms > 0)
+    if (self->program.method.is_timed && config->until_ms > 0)
         text_addf(out, ",fault-time=%s", short_duration(config->until_ms * US_PER_MS).data);
 }
 
-static void add_extent(const struct check *self, struct text *out) {
+static void add_coverage(const struct model_check *self, struct text *out) {
     const uint32_t runs = self->program.runs;
     if (runs > 0)
         text_addf(out, "%s random run%s and ", short_count(runs).data, plural(runs));
 
-    text_addf(out, "%s %s state%s of ", self->outcome == CHECK_HOLDS ? "all" : "the first",
+    text_addf(out, "%s %s state%s of ", self->outcome == MODEL_CHECK_PASSED ? "all" : "the first",
               short_count(self->stats.states).data, plural(self->stats.states));
     add_bounds(self, out);
 }
 
 /* ---- the reason ---- */
 
-static void add_left_out(const struct check *self, struct text *out) {
-    const uint64_t unsure = self->election.liveness.unsure;
-    if (unsure > 0)
+static void add_skipped(const struct model_check *self, struct text *out) {
+    const uint64_t undecided = self->election.liveness.undecided_states;
+    if (undecided > 0)
         text_addf(out, "recovery is not checked in %s states, from which a path leaves the bounds",
-                  short_count(unsure).data);
+                  short_count(undecided).data);
     else
         text_addf(out, "%s moves led to a term too far ahead, and %s to too many messages",
-                  short_count(self->stats.beyond_terms).data,
+                  short_count(self->stats.beyond_term_bound).data,
                   short_count(self->stats.overflows).data);
 }
 
-static void describe_reason(const struct check *self, struct text *out) {
+static void describe_reason(const struct model_check *self, struct text *out) {
     switch (self->outcome) {
-    case CHECK_HOLDS:
-        add_extent(self, out);
+    case MODEL_CHECK_PASSED:
+        add_coverage(self, out);
         break;
-    case CHECK_STOPPED:
+    case MODEL_CHECK_STOPPED:
         text_add(out, "only ");
-        add_extent(self, out);
+        add_coverage(self, out);
         break;
-    case CHECK_PARTIAL:
-        add_left_out(self, out);
+    case MODEL_CHECK_PARTIAL:
+        add_skipped(self, out);
         break;
-    case CHECK_DOUBTFUL:
-        text_add(out, self->program.doubt == UNJUDGED_STILL ? "no node has led, but " : "");
-        text_add(out, unjudged_reason(self->program.doubt));
-        if (self->program.doubt == UNJUDGED_UNREPEATABLE)
+    case MODEL_CHECK_INCONCLUSIVE:
+        text_add(out, self->program.inconclusive_reason == UNCHECKED_DEPENDS_ON_SEED
+                          ? "no node has led, but "
+                          : "");
+        text_add(out, unchecked_reason(self->program.inconclusive_reason));
+        if (self->program.inconclusive_reason == UNCHECKED_NONDETERMINISTIC)
             text_addf(out, ": %s the next time", self->program.gap.difference);
         break;
-    case CHECK_REFUSED:
-        text_addf(out, "%s", self->refusal.text);
+    case MODEL_CHECK_REJECTED:
+        text_addf(out, "%s", self->rejection.text);
         break;
-    case CHECK_VIOLATED:
+    case MODEL_CHECK_VIOLATED:
         text_addf(out, "%s", self->violation.detail);
         break;
-    case CHECK_MEMORY_GAP:
+    case MODEL_CHECK_MEMORY_GAP:
         text_addf(out, "the `memory` of %s leaves out something that changes its answer to %s",
                   node_name(self->program.gap.node), self->program.gap.input);
         break;
-    case CHECK_NEVER_LEADS:
+    case MODEL_CHECK_NO_LEADER:
         text_add(out, "no node ever leads, in any order of events");
         break;
     }
@@ -120,14 +122,14 @@ static void describe_reason(const struct check *self, struct text *out) {
 
 /* ---- remarks ---- */
 
-static void add_finding(const struct check *self, struct text *out) {
+static void add_counterexample_heading(const struct model_check *self, struct text *out) {
     const int steps = count_steps(self);
     text_addf(out, "found by %s of ",
               self->is_from_walk ? "a random walk through the states" : "the model check");
     add_bounds(self, out);
 
-    if (steps < self->steps_found) {
-        text_addf(out, "\nshrunk from %d steps, to ", self->steps_found);
+    if (steps < self->steps_before_shrinking) {
+        text_addf(out, "\nshrunk from %d steps, to ", self->steps_before_shrinking);
         add_faults(&self->election.path.config, out);
     }
 
@@ -146,27 +148,28 @@ static void add_memory_gap(const struct memory_gap *gap, struct text *out) {
                       "random numbers\n");
 }
 
-static void add_limit(const struct check *self, struct text *out) {
+static void add_limit(const struct model_check *self, struct text *out) {
     const uint32_t depth = self->stats.depth;
     text_addf(out, "stopped by a limit (%s)", limit_name(self));
     if (depth > 0)
         text_addf(out, "; every path of up to %" PRIu32 " step%s is safe", depth, plural(depth));
     text_add_char(out, '\n');
 
-    if (self->program.answers > MANY_ANSWERS && !self->program.method.timed)
+    if (self->program.response_count > MANY_RESPONSES && !self->program.method.is_timed)
         text_add(out, "the nodes had very many memories: leave clocks and counters out of them\n");
 }
 
-static void describe_remarks(const struct check *self, struct text *out) {
-    if (self->outcome == CHECK_VIOLATED) {
-        add_finding(self, out);
-    } else if (self->outcome == CHECK_MEMORY_GAP) {
+static void describe_notes(const struct model_check *self, struct text *out) {
+    if (self->outcome == MODEL_CHECK_VIOLATED) {
+        add_counterexample_heading(self, out);
+    } else if (self->outcome == MODEL_CHECK_MEMORY_GAP) {
         add_memory_gap(&self->program.gap, out);
-    } else if (self->outcome == CHECK_STOPPED) {
+    } else if (self->outcome == MODEL_CHECK_STOPPED) {
         add_limit(self, out);
-    } else if (self->program.doubt == UNJUDGED_UNREPEATABLE) {
+    } else if (self->program.inconclusive_reason == UNCHECKED_NONDETERMINISTIC) {
         text_add(out, "such a program needs `run --engine threads`\n");
-    } else if (self->program.doubt == UNJUDGED_BOUNDS || self->outcome == CHECK_PARTIAL) {
+    } else if (self->program.inconclusive_reason == UNCHECKED_BOUNDS ||
+               self->outcome == MODEL_CHECK_PARTIAL) {
         text_add(out, "--set changes the bounds, which were ");
         add_bounds(self, out);
         text_add_char(out, '\n');
@@ -175,10 +178,10 @@ static void describe_remarks(const struct check *self, struct text *out) {
 
 /* ---- facts ---- */
 
-static void write_election(const struct check *self, struct writer *out) {
+static void write_election(const struct model_check *self, struct writer *out) {
     const struct explore_config *config = &self->request.config;
     const struct explore_liveness *liveness = &self->election.liveness;
-    if (liveness->judged) {
+    if (liveness->is_checked) {
         writer_put(out, "recovery_ticks_max", liveness->ticks_max);
         writer_put(out, "recovery_ticks_bound", liveness->bound_ticks);
     }
@@ -192,46 +195,47 @@ static void write_election(const struct check *self, struct writer *out) {
 }
 
 static void write_facts(const void *context, struct writer *out) {
-    const struct check *self = context;
+    const struct model_check *self = context;
     writer_put(out, "nodes", self->request.config.elect.nodes);
     writer_put(out, "states", self->stats.states);
     writer_put(out, "transitions", self->stats.transitions);
     writer_put(out, "depth", self->stats.depth);
-    writer_put(out, "complete", (bool)(self->outcome == CHECK_HOLDS));
+    writer_put(out, "complete", (bool)(self->outcome == MODEL_CHECK_PASSED));
     writer_put(out, "limit", limit_name(self));
     writer_put(out, "search_us", self->search_us);
     writer_put(out, "jobs", self->request.limits.jobs);
     writer_put(out, "bytes", self->stats.bytes);
 
-    if (check_failed_property(self) != PROPERTY_COUNT)
-        writer_put(out, "property", property_name(check_failed_property(self)));
-    if (self->outcome == CHECK_VIOLATED) {
+    if (model_check_failed_property(self) != PROPERTY_COUNT)
+        writer_put(out, "property", property_name(model_check_failed_property(self)));
+    if (self->outcome == MODEL_CHECK_VIOLATED) {
         writer_put(out, "steps", count_steps(self));
         writer_put(out, "random_walk", self->is_from_walk);
     }
 
-    if (check_has_programs(self)) {
-        writer_put(out, "symmetry", self->program.symmetric);
-        writer_put(out, "message_sets", self->program.sets);
+    if (model_check_has_programs(self)) {
+        writer_put(out, "symmetry", self->program.used_symmetry);
+        writer_put(out, "message_sets", self->program.uses_sets);
     } else {
         write_election(self, out);
     }
 }
 
-void check_words_fill(const struct check *check, struct results *results, struct entry *entry) {
-    struct text reason = text_local(WORDS_BYTES), remarks = text_local(WORDS_BYTES);
+void model_check_report_fill(const struct model_check *check, struct results *results,
+                             struct entry *entry) {
+    struct text reason = text_local(DESCRIPTION_BYTES), notes = text_local(DESCRIPTION_BYTES);
     describe_reason(check, &reason);
-    describe_remarks(check, &remarks);
+    describe_notes(check, &notes);
 
     entry->reason = results_copy(results, reason.data);
-    entry->remarks = results_copy(results, remarks.data);
-    entry->story = results_copy(results, check->steps);
-    entry->facts = "";
-    results_json_add_facts(results, entry, write_facts, check);
+    entry->notes = results_copy(results, notes.data);
+    entry->incident = results_copy(results, check->steps);
+    entry->extra_json = "";
+    results_json_add_members(results, entry, write_facts, check);
 
-    if (check->outcome == CHECK_VIOLATED && check->program.duplicates) {
-        struct text advice = text_local(WORDS_BYTES);
-        waiver_advise(SURVIVES(DUPLICATE), &advice);
+    if (check->outcome == MODEL_CHECK_VIOLATED && check->program.has_duplicate) {
+        struct text advice = text_local(DESCRIPTION_BYTES);
+        waiver_add_advice(SURVIVES(DUPLICATE), &advice);
         entry->advice = results_copy(results, advice.data);
     }
 }
@@ -240,36 +244,37 @@ void check_words_fill(const struct check *check, struct results *results, struct
 
 /* May a leader be asked to resign, by --set resigns or by a message of --tell? */
 static bool explores_resigning(const struct explore_config *config) {
-    for (int i = 0; i < config->message_count && config->tells > 0; i++) {
+    for (int i = 0; i < config->message_count && config->max_injections > 0; i++) {
         const char *type = json_find(strchr(config->messages[i], '{'), "type");
-        if (type != NULL && json_string_is(type, "resign"))
+        if (type != NULL && json_string_equals(type, "resign"))
             return true;
     }
 
     return config->bound[BOUND_RESIGNS] > 0;
 }
 
-void check_words_note_gaps(const struct check *check, struct results *results) {
+void model_check_report_limitations(const struct model_check *check, struct results *results) {
     const struct explore_config *config = &check->request.config;
-    const bool has_programs = check_has_programs(check), has_clock = check->program.method.timed;
+    const bool has_programs = model_check_has_programs(check),
+               has_clock = check->program.method.is_timed;
     const struct {
         bool applies;
         const char *line;
-    } gaps[] = {
+    } limitations[] = {
         { has_programs, "other values of `seed`" },
-        { has_programs && !check->program.sets, "messages that overtake each other" },
+        { has_programs && !check->program.uses_sets, "messages that overtake each other" },
         { has_programs && !explores_resigning(config),
           "a leader that is asked to resign: give --set resigns=1" },
         { has_clock && config->bound[BOUND_LATE] == 0,
           "every order of late messages: give --set late=1" },
         { has_clock, "paused nodes, clocks that differ, and instants at which no timer is due" },
         { !has_programs && config->bound[BOUND_KILLS] > 0, "a kill in the middle of a step" },
-        { check->election.liveness.one_way > 0,
+        { check->election.liveness.one_way_states > 0,
           "that the leader serves every node while a link is cut one way" },
     };
 
-    for (size_t i = 0; i < COUNT_OF(gaps); i++) {
-        if (gaps[i].applies)
-            results_add_lines(results, &results->notes, gaps[i].line);
+    for (size_t i = 0; i < COUNT_OF(limitations); i++) {
+        if (limitations[i].applies)
+            results_add_lines(results, &results->notes, limitations[i].line);
     }
 }

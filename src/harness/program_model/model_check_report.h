@@ -5,7 +5,8 @@
 #include "campaign/results.h"
 
 /* Replaces the reason, remarks, story and facts of an entry. */
-void check_words_fill(const struct check *check, struct results *results, struct entry *entry);
+void model_check_report_fill(const struct model_check *check, struct results *results,
+                             struct entry *entry);
 
 /* Adds to the notes what the model leaves out, beside what its bounds say. */
-void check_words_note_gaps(const struct check *check, struct results *results);
+void model_check_report_limitations(const struct model_check *check, struct results *results);

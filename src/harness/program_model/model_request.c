@@ -11,18 +11,18 @@ enum err model_request_complete(struct model_request *self, struct err_info *inf
     if (!explore_configure(config, EXPLORE_UNIT_US))
         return err_describe(info, ERR_USAGE, "these timers are too long for the model checker");
 
-    const enum timer_inequality broken = timers_broken(&config->elect.timers);
+    const enum timer_inequality broken = timers_first_violation(&config->elect.timers);
     if (broken != INEQUALITY_COUNT && !self->allows_unsafe) {
         struct text text = text_local(300);
         timers_explain(&config->elect.timers, broken, config->tick_us, &text);
         return err_describe(info, ERR_USAGE, "%s (--set unsafe allows it)", text.data);
     }
 
-    if (explore_starts(config) > self->limits.states_max)
+    if (explore_initial_state_count(config) > self->limits.states_max)
         return err_describe(info, ERR_USAGE,
                             "there are %" PRIu64 " ways to begin, more than the limit of %" PRIu64
                             " states; use fewer nodes or shorter timers",
-                            explore_starts(config), self->limits.states_max);
+                            explore_initial_state_count(config), self->limits.states_max);
 
     return ERR_NONE;
 }

@@ -56,7 +56,8 @@ enum {
     LATE_WAKES = 40,          /* in which a leader may come after all, before nodes are accused */
     GAP_TRIALS = 3,           /* in which a gap in `memory` has to be the same */
     WALK_STEPS_MAX = 50,
-    SHRINK = 50000, /* steps of walks after one has found something, then states of a search */
+    SHRINK_BUDGET =
+        50000,      /* steps of walks after one has found something, then states of a search */
     ROUNDS_MAX = 8, /* of wakes, in which a stuck ring may come back to a state */
 };
 
@@ -65,8 +66,8 @@ enum {
 /* Appends a copy of the last move to the path, and returns it; or NULL if there is no memory. */
 static struct transition *extend_path(struct explorer *self) {
     /* The path holds the start state, the steps so far, and the new one. */
-    struct transition *path =
-        cache_allocated(&self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
+    struct transition *path = cache_check_allocation(
+        &self->cache, realloc(self->path, (self->check->steps + 2) * sizeof *path));
     if (path == NULL)
         return NULL;
 
@@ -77,43 +78,44 @@ static struct transition *extend_path(struct explorer *self) {
 }
 
 /* Fills self->path with the moves to state number `state` of the search, which has kept only the
- * fingerprints on the way.  Unless `broken` is PROPERTY_COUNT, the move from there that violates
+ * fingerprints on the way.  Unless `violated` is PROPERTY_COUNT, the move from there that violates
  * it comes last. */
 static void find_path(struct scope scope, const struct search *search, uint32_t state,
-                      uint8_t broken) {
+                      uint8_t violated) {
     struct explorer *self = scope.explorer;
     struct search_path states;
     /* This gives the number of steps, and the fingerprint after each in an array for us to free. */
     if (!search_path(search, state, &states))
         cache_fail(&self->cache, ERR_NO_MEMORY, NULL);
-    const uint32_t steps = states.length + (broken != PROPERTY_COUNT);
+    const uint32_t steps = states.length + (violated != PROPERTY_COUNT);
     while (self->check->steps < steps && self->cache.err == ERR_NONE)
         (void)extend_path(self);
 
     struct transition *path = self->path;
 
     /* With symmetry, the moves lead to a renaming of that state.  Undo it all along the path. */
-    if (scope.symmetric && self->cache.err == ERR_NONE) {
+    if (scope.uses_symmetry && self->cache.err == ERR_NONE) {
         uint16_t renamed[STATE_LENGTH_MAX];
         for (uint32_t i = 0; i < states.length; i++)
-            (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+            (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
 
         /* Rename the whole path so that its last state is the one that the search has kept. */
-        const int permutation = model_symmetry_choose(self, path[states.length].state, renamed);
+        const int permutation =
+            model_symmetry_canonicalize(self, path[states.length].state, renamed);
         for (uint32_t i = 0; i < states.length; i++) {
             model_symmetry_apply(self, permutation, path[i + 1].state, renamed);
             states.fingerprint[i] =
                 search_fingerprint(renamed, (size_t)self->length * sizeof *renamed);
         }
 
-        scope.symmetric = false;
+        scope.uses_symmetry = false;
     }
 
     for (uint32_t i = 0; i < steps && self->cache.err == ERR_NONE; i++) {
         if (i == states.length)
-            (void)model_find(&scope, &path[i], broken, 0);
+            (void)model_find_move(&scope, &path[i], violated, 0);
         else
-            (void)model_find(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
+            (void)model_find_move(&scope, &path[i], PROPERTY_COUNT, states.fingerprint[i]);
     }
 
     free(states.fingerprint);
@@ -130,44 +132,47 @@ static void find_path(struct scope scope, const struct search *search, uint32_t 
 
 /* A state without a leader or a message in flight.  `number` and `depth` are those in the
  * search. */
-struct quiet_state {
+struct quiescent_state {
     uint64_t fingerprint;
     uint32_t depth, number;
     uint16_t state[];
 };
 
-/* Returns the size of a quiet_state with its state, rounded up to a multiple of eight bytes. */
-static size_t quiet_bytes(const struct explorer *self) {
-    return sizeof(struct quiet_state) + ((size_t)self->length + 3) / 4 * sizeof(uint64_t);
+/* Returns the size of a quiescent_state with its state, rounded up to a multiple of eight bytes. */
+static size_t quiescent_state_bytes(const struct explorer *self) {
+    return sizeof(struct quiescent_state) + ((size_t)self->length + 3) / 4 * sizeof(uint64_t);
 }
 
 /* Is called by the search, from any thread, for each state.  It keeps those without a leader or
  * a message in self->quiet.  With message sets only the leader counts, since their messages may
  * all be lost.  Returns false if there is no memory. */
-static bool keep_if_quiet(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
+static bool save_if_quiescent(void *context, const uint8_t *bytes, uint32_t number,
+                              uint32_t depth) {
     struct explorer *self = ((const struct scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
     const size_t size = (size_t)self->length * sizeof *state;
 
     /* A link has `channel` entries, and is empty if its first is 0. */
-    for (int i = self->links; i < self->length && !self->check->sets; i += self->channel) {
+    for (int i = self->links_offset; i < self->length && !self->check->uses_sets;
+         i += self->channel) {
         if (state[i] != 0)
             return true;
     }
 
     for (int node = 0; node < self->nodes; node++) {
-        if (reported_leads(&self->cache.local[state[node]].reported))
+        if (reported_is_leader(&self->cache.local[state[node]].reported))
             return true;
     }
 
     pthread_mutex_lock(&self->lock);
-    const bool reserved = buffer_reserve(&self->quiet, quiet_bytes(self));
+    const bool reserved = buffer_reserve(&self->quiescent, quiescent_state_bytes(self));
     if (reserved) {
-        struct quiet_state *quiet = (struct quiet_state *)(self->quiet.data + self->quiet.end);
-        *quiet = (struct quiet_state){ search_fingerprint(state, size), depth, number };
-        memset(quiet->state, 0, size);
-        memcpy(quiet->state, state, (size_t)self->links * sizeof *state);
-        self->quiet.end += quiet_bytes(self);
+        struct quiescent_state *quiescent =
+            (struct quiescent_state *)(self->quiescent.data + self->quiescent.end);
+        *quiescent = (struct quiescent_state){ search_fingerprint(state, size), depth, number };
+        memset(quiescent->state, 0, size);
+        memcpy(quiescent->state, state, (size_t)self->links_offset * sizeof *state);
+        self->quiescent.end += quiescent_state_bytes(self);
     }
 
     pthread_mutex_unlock(&self->lock);
@@ -176,8 +181,8 @@ static bool keep_if_quiet(void *context, const uint8_t *bytes, uint32_t number, 
 
 /* Orders quiet states by depth, and then by fingerprint, so that threads do not change the
  * order. */
-static int compare_quiet(const void *a, const void *b) {
-    const struct quiet_state *one = a, *other = b;
+static int compare_quiescent(const void *a, const void *b) {
+    const struct quiescent_state *one = a, *other = b;
     if (one->depth != other->depth)
         return one->depth < other->depth ? -1 : 1;
     return (one->fingerprint > other->fingerprint) - (one->fingerprint < other->fingerprint);
@@ -187,19 +192,20 @@ static int compare_quiet(const void *a, const void *b) {
 struct walk {
     struct explorer *explorer;
     struct transition at;
-    bool records;   /* its steps are appended to the path */
-    bool led, lost; /* a node has led; a message has found its link full */
+    bool is_recording;                  /* its steps are appended to the path */
+    bool has_seen_leader, has_overflow; /* a node has led; a message has found its link full */
 };
 
 /* Delivers the first message from `from` to `node`, or wakes or revives `node` if `from` is
  * NODE_NONE.  Returns false if there is no such move, or if a node has led already. */
 static bool walk_step(struct walk *self, uint8_t from, uint8_t node) {
-    if (self->led || !model_advance(self->explorer, &self->at, from, node, &self->lost))
+    if (self->has_seen_leader ||
+        !model_advance(self->explorer, &self->at, from, node, &self->has_overflow))
         return false;
 
     /* In a search without faults, the model reports a leader as a "violation" of L1. */
-    self->led = self->at.action.broken == PROPERTY_L1;
-    struct transition *last = self->records ? extend_path(self->explorer) : NULL;
+    self->has_seen_leader = self->at.action.violated == PROPERTY_RECOVERY;
+    struct transition *last = self->is_recording ? extend_path(self->explorer) : NULL;
     if (last != NULL)
         *last = self->at;
     return true;
@@ -222,7 +228,7 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
     const struct explorer *explorer = self->explorer;
     memcpy(self->at.state, state, (size_t)explorer->length * sizeof *state);
     for (int node = 0; node < explorer->nodes; node++) {
-        if (!explorer->cache.local[self->at.state[node]].alive)
+        if (!explorer->cache.local[self->at.state[node]].is_alive)
             walk_wake(self, node);
     }
 }
@@ -230,46 +236,49 @@ static void walk_begin(struct walk *self, const uint16_t *state) {
 /* Does a leader come, in any term, within so many wakes of one node alone, or of all in turn,
  * beginning with any?  The result is true also if a message found its link full, since that one
  * might have made a leader. */
-static bool leads_within(struct explorer *self, const uint16_t *state, int wakes) {
+static bool elects_within(struct explorer *self, const uint16_t *state, int wakes) {
     struct walk walk = { .explorer = self };
     /* The first `nodes` attempts each wake one node, and the others all in turn. */
-    for (int attempt = 0; attempt < 2 * self->nodes && !walk.led; attempt++) {
+    for (int attempt = 0; attempt < 2 * self->nodes && !walk.has_seen_leader; attempt++) {
         walk_begin(&walk, state);
         for (int i = 0; i < wakes; i++)
             walk_wake(&walk, (attempt < self->nodes ? attempt : attempt + i) % self->nodes);
     }
 
-    return walk.led || walk.lost;
+    return walk.has_seen_leader || walk.has_overflow;
 }
 
 /* A quick test of a quiet state.  How many wakes it tries is not critical: a state that fails here
  * is searched in full. */
-static bool leads_soon(struct explorer *self, const uint16_t *state) {
-    return leads_within(self, state, 2 * self->nodes);
+static bool elects_soon(struct explorer *self, const uint16_t *state) {
+    return elects_within(self, state, 2 * self->nodes);
 }
 
 /* Searches every continuation of a state without faults, up to SUSPECT_TERMS more terms.
  * Returns true if no node leads in any of them.  If there are too many to tell, it returns false
  * and marks L1 as not judged. */
-static bool never_leads(struct explorer *self, const uint16_t *state, struct search_limits limits) {
-    struct scope calm = { .explorer = self, .start = state, .calm = true, .terms = SUSPECT_TERMS };
+static bool is_leader_unreachable(struct explorer *self, const uint16_t *state,
+                                  struct search_limits limits) {
+    struct scope fault_free = {
+        .explorer = self, .start = state, .is_fault_free = true, .max_term = SUSPECT_TERMS
+    };
     for (int node = 0; node < self->nodes; node++) {
         const uint32_t term = term_number(self->cache.local[state[node]].reported.term);
-        if (term != TERM_NONE && term + SUSPECT_TERMS > calm.terms)
-            calm.terms = term + SUSPECT_TERMS;
+        if (term != TERM_NONE && term + SUSPECT_TERMS > fault_free.max_term)
+            fault_free.max_term = term + SUSPECT_TERMS;
     }
 
     if (limits.states_max > SUSPECT_STATES)
         limits.states_max = SUSPECT_STATES;
-    const struct model model = model_for_search(&calm);
+    const struct model model = model_for_search(&fault_free);
     struct search_stats stats = { .limit = LIMIT_MEMORY };
     search_close(search_run(&model, &limits, &stats));
     /* The model reports a leader as a "violation" of L1; the property + 1 is above the lowest 8
      * bits. */
-    if (stats.violation >> 8 == PROPERTY_L1 + 1)
+    if (stats.violation_rank >> 8 == PROPERTY_RECOVERY + 1)
         return false;
     if (stats.limit != LIMIT_NONE)
-        self->check->unjudged.why[PROPERTY_L1] = UNJUDGED_MANY;
+        self->check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_TOO_MANY_SUCCESSORS;
 
     return stats.limit == LIMIT_NONE;
 }
@@ -279,24 +288,24 @@ static bool never_leads(struct explorer *self, const uint16_t *state, struct sea
  * bound may be to blame there. */
 static uint32_t find_stuck(struct explorer *self, const struct search_limits *limits) {
     struct cache *cache = &self->cache;
-    const size_t stride = quiet_bytes(self), count = self->quiet.end / stride;
+    const size_t stride = quiescent_state_bytes(self), count = self->quiescent.end / stride;
     if (count > 0)
-        qsort(self->quiet.data, count, stride, compare_quiet);
+        qsort(self->quiescent.data, count, stride, compare_quiescent);
     bool timers = false; /* without them, a node cannot notice that something was lost */
-    for (uint32_t i = 1; i <= cache->locals; i++)
-        timers |= cache->local[i].waits;
+    for (uint32_t i = 1; i <= cache->local_count; i++)
+        timers |= cache->local[i].has_timer;
 
     struct index tried = { 0 }; /* only the local states decide what follows */
     enum search_limit *limit = &self->check->stats.limit;
     uint32_t stuck = STATE_NONE, suspects = 0;
 
     for (size_t i = 0; i < count && stuck == STATE_NONE && cache->err == ERR_NONE; i++) {
-        const struct quiet_state *quiet =
-            (const struct quiet_state *)(self->quiet.data + i * stride);
-        const uint16_t *state = quiet->state;
+        const struct quiescent_state *quiescent =
+            (const struct quiescent_state *)(self->quiescent.data + i * stride);
+        const uint16_t *state = quiescent->state;
         /* What belongs to single nodes comes before the budget. */
-        const uint64_t key = search_fingerprint(state, (size_t)self->budget * sizeof *state);
-        if (state[self->full] != 0 || (!timers && model_faults(self, state) > 0))
+        const uint64_t key = search_fingerprint(state, (size_t)self->budget_offset * sizeof *state);
+        if (state[self->full_offset] != 0 || (!timers && model_fault_count(self, state) > 0))
             continue;
         if (index_find(&tried, key) != 0)
             continue;
@@ -305,17 +314,17 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
         (void)cache_index_add(cache, &tried, key, 1);
         if (search_is_interrupted(limits))
             *limit = LIMIT_INTERRUPT;
-        if (*limit != LIMIT_INTERRUPT && leads_soon(self, state))
+        if (*limit != LIMIT_INTERRUPT && elects_soon(self, state))
             continue;
 
         if (*limit == LIMIT_INTERRUPT || ++suspects > SUSPECTS_MAX) {
-            self->check->unjudged.why[PROPERTY_L1] =
-                *limit == LIMIT_INTERRUPT ? UNJUDGED_STOPPED : UNJUDGED_MANY;
+            self->check->unchecked.reason[PROPERTY_RECOVERY] =
+                *limit == LIMIT_INTERRUPT ? UNCHECKED_STOPPED : UNCHECKED_TOO_MANY_SUCCESSORS;
             break;
         }
 
-        if (never_leads(self, state, *limits) && !leads_within(self, state, LATE_WAKES))
-            stuck = quiet->number;
+        if (is_leader_unreachable(self, state, *limits) && !elects_within(self, state, LATE_WAKES))
+            stuck = quiescent->number;
     }
 
     free(tried.entry);
@@ -327,10 +336,10 @@ static uint32_t find_stuck(struct explorer *self, const struct search_limits *li
  * rise for ever (self->race), and only the first round is kept.
  * self->stuck is the length of the path up to that state, and self->loop the number of last
  * steps that repeat. */
-static void show_stuck(struct explorer *self) {
+static void extend_stuck_path(struct explorer *self) {
     uint32_t *steps = &self->check->steps, first_round = 0;
-    struct walk walk = { .explorer = self, .records = true };
-    self->stuck = *steps;
+    struct walk walk = { .explorer = self, .is_recording = true };
+    self->stuck_step = *steps;
     walk_begin(&walk, self->path[*steps].state);
     const uint32_t revived = *steps;
 
@@ -344,7 +353,7 @@ static void show_stuck(struct explorer *self) {
             const size_t bytes = (size_t)self->length * sizeof *walk.at.state;
             if (memcmp(self->path[i].state, walk.at.state, bytes) != 0)
                 continue;
-            self->loop = *steps - i;
+            self->loop_length = *steps - i;
             return;
         }
 
@@ -353,7 +362,7 @@ static void show_stuck(struct explorer *self) {
     }
 
     *steps = first_round;
-    self->race = true;
+    self->has_unbounded_terms = true;
 }
 
 /* ---- the whole check ---- */
@@ -370,48 +379,50 @@ static bool search_states(struct explorer *self, struct search_limits limits, ui
     struct program_check *check = self->check;
     const bool symmetric = mode == SYMMETRIC;
     struct scope scope = { self, self->path->state, symmetric,
-                           .terms = check->config.highest_term };
-    scope.sets = check->sets;
-    scope.guided = mode == GUIDED;
+                           .max_term = check->config.highest_term };
+    scope.uses_sets = check->uses_sets;
+    scope.is_guided = mode == GUIDED;
 
     struct model model = model_for_search(&scope);
-    model.visit = check->method.timed ? NULL : keep_if_quiet;
-    self->quiet.end = 0;
-    self->stuck = 0;
-    self->loop = 0;
+    model.visit = check->method.is_timed ? NULL : save_if_quiescent;
+    self->quiescent.end = 0;
+    self->stuck_step = 0;
+    self->loop_length = 0;
     check->steps = 0;
-    self->race = false;
-    check->broken = PROPERTY_COUNT;
-    check->unjudged.why[PROPERTY_L1] = UNJUDGED_NOT;
-    check->symmetric = symmetric;
+    self->has_unbounded_terms = false;
+    check->violated = PROPERTY_COUNT;
+    check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_NONE;
+    check->used_symmetry = symmetric;
     /* Symmetry is tested again after the search, which adds steps to the cache. */
     if (symmetric && !model_symmetry_holds(self))
         return false;
 
-    struct search_limits now = limits;
+    struct search_limits pass_limits = limits;
     if (states < limits.states_max)
-        now.states_max = states;
-    struct search *search = cache_allocated(&self->cache, search_run(&model, &now, &check->stats));
-    check->led = self->led;
+        pass_limits.states_max = states;
+    struct search *search =
+        cache_check_allocation(&self->cache, search_run(&model, &pass_limits, &check->stats));
+    check->has_seen_leader = self->has_seen_leader;
 
     const bool valid = self->cache.err == ERR_NONE && (!symmetric || model_symmetry_holds(self));
-    const bool cut = check->stats.limit == LIMIT_STATES && states < limits.states_max;
+    const bool is_truncated = check->stats.limit == LIMIT_STATES && states < limits.states_max;
     /* Without any leader the whole check fails anyway, so L1 needs check->led, too. */
-    const bool judges_l1 = explore_judges(&check->config, PROPERTY_L1) && !cut;
-    if (valid && check->stats.violation != 0) {
-        check->broken = (enum property)((check->stats.violation >> 8) - 1);
-        find_path(scope, search, check->stats.violating, (uint8_t)check->broken);
-    } else if (valid && judges_l1 && check->led) {
+    const bool checks_recovery =
+        explore_checks_property(&check->config, PROPERTY_RECOVERY) && !is_truncated;
+    if (valid && check->stats.violation_rank != 0) {
+        check->violated = (enum property)((check->stats.violation_rank >> 8) - 1);
+        find_path(scope, search, check->stats.violating_state, (uint8_t)check->violated);
+    } else if (valid && checks_recovery && check->has_seen_leader) {
         const uint32_t stuck = find_stuck(self, &limits);
 
         /* Programs that leave something to chance may only seem to be stuck. */
         if (stuck != STATE_NONE && cache_depends_on_seed(&self->cache)) {
-            check->unjudged.why[PROPERTY_L1] = UNJUDGED_STILL;
+            check->unchecked.reason[PROPERTY_RECOVERY] = UNCHECKED_DEPENDS_ON_SEED;
         } else if (stuck != STATE_NONE) {
-            check->broken = PROPERTY_L1;
+            check->violated = PROPERTY_RECOVERY;
             find_path(scope, search, stuck, PROPERTY_COUNT);
-            if (!check->sets)
-                show_stuck(self);
+            if (!check->uses_sets)
+                extend_stuck_path(self);
         }
     }
 
@@ -429,21 +440,21 @@ static void search_reduced(struct explorer *self, struct search_limits limits, u
 /* Marks the local states that occur on a path of so many steps, and no others, for a GUIDED
  * search. */
 static void mark_path(struct explorer *self, const struct transition *path, uint32_t steps) {
-    for (uint32_t i = 1; i <= self->cache.locals; i++)
-        self->cache.local[i].on_path = false;
+    for (uint32_t i = 1; i <= self->cache.local_count; i++)
+        self->cache.local[i].is_on_path = false;
     for (uint32_t i = 0; i <= steps; i++) {
         for (int node = 0; node < self->nodes; node++)
-            self->cache.local[path[i].state[node]].on_path = true;
+            self->cache.local[path[i].state[node]].is_on_path = true;
     }
 }
 
 /* Takes random walks on real links, of so many steps in all, first in low terms.  Each has its
  * own rate of faults (Groce and others, "Swarm testing", 2012).  If one violates something, more
  * walks and then a search look for a shorter path through its local states.  Returns whether a
- * violation was found; `seen`, the statistics of the last exhaustive pass, are then the ones
+ * violation was found; `pass_stats`, the statistics of the last exhaustive pass, are then the ones
  * reported. */
-static bool search_at_random(struct explorer *self, struct search_limits limits, uint64_t steps,
-                             struct search_stats seen) {
+static bool search_random_walks(struct explorer *self, struct search_limits limits, uint64_t steps,
+                                struct search_stats pass_stats) {
     struct program_check *check = self->check;
     struct transition path[WALK_STEPS_MAX + 1] = { *self->path }, best[WALK_STEPS_MAX + 1];
     struct rng rng;
@@ -456,43 +467,43 @@ static bool search_at_random(struct explorer *self, struct search_limits limits,
         if (search_is_interrupted(&limits))
             break;
 
-        /* One move in `pace` (3 to 18) is meant to be a fault, and one a wake: model_find()
+        /* One move in `period` (3 to 18) is meant to be a fault, and one a wake: model_find_move()
          * draws a move, and prefers a fault if `wanted` is 0 and a wake if it is 1. */
         /* The nested draw makes a low pace, and so many faults, the most likely. */
-        const uint32_t pace = 3 + rng_below(&rng, 2u << rng_below(&rng, 4));
+        const uint32_t period = 3 + rng_below(&rng, 2u << rng_below(&rng, 4));
         /* The bound on terms rises from 1 to the highest as the steps are used up. */
-        if (!scope.guided)
-            scope.terms = 1 + (uint32_t)(done * check->config.highest_term / steps);
+        if (!scope.is_guided)
+            scope.max_term = 1 + (uint32_t)(done * check->config.highest_term / steps);
 
         for (uint32_t i = 1; i < length; i++, done++) {
-            scope.wanted = rng_below(&rng, pace);
-            if (!model_find(&scope, &path[i - 1], PROPERTY_COUNT, 0))
+            scope.preferred_class = rng_below(&rng, period);
+            if (!model_find_move(&scope, &path[i - 1], PROPERTY_COUNT, 0))
                 break;
-            if (path[i].action.broken == PROPERTY_COUNT)
+            if (path[i].action.violated == PROPERTY_COUNT)
                 continue;
 
             /* From now on only shorter walks count, and only through these local states. */
             memcpy(best, path, sizeof best);
             length = i;
             mark_path(self, best, length);
-            steps = done + SHRINK;
-            scope.guided = true;
+            steps = done + SHRINK_BUDGET;
+            scope.is_guided = true;
         }
     }
 
-    if (!scope.guided)
+    if (!scope.is_guided)
         return false;
 
-    (void)search_states(self, limits, SHRINK, GUIDED);
+    (void)search_states(self, limits, SHRINK_BUDGET, GUIDED);
     /* The guided search is only a means of shortening, so its counts and limit are not reported. */
-    check->stats = seen;
+    check->stats = pass_stats;
     check->stats.limit = LIMIT_NONE;
-    check->walked = true;
-    if (check->broken != PROPERTY_COUNT)
+    check->is_from_walk = true;
+    if (check->violated != PROPERTY_COUNT)
         return true;
 
     /* The guided search has found nothing, so the best walk is the counterexample. */
-    check->broken = (enum property)best[length].action.broken;
+    check->violated = (enum property)best[length].action.violated;
     while (check->steps < length && extend_path(self) != NULL)
         self->path[check->steps] = best[check->steps];
     return true;
@@ -512,26 +523,29 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
     *self->path = start;
     const struct program_check found = *check;
     /* L1 is judged last, so if that is the suspicion after a whole search, safety holds. */
-    const bool whole = found.stats.limit == LIMIT_NONE, safe = whole && found.broken == PROPERTY_L1;
+    const bool is_complete = found.stats.limit == LIMIT_NONE,
+               safe = is_complete && found.violated == PROPERTY_RECOVERY;
     *more = found.stats.limit == LIMIT_STATES && scale * SET_STATES < limits->states_max;
     if (self->cache.err != ERR_NONE)
         return true;
 
     /* Without a suspicion, a whole search proves all, unless it had too many states to try for
      * L1. */
-    const bool decided = whole && found.unjudged.why[PROPERTY_L1] != UNJUDGED_MANY;
-    if (found.broken == PROPERTY_COUNT)
+    const bool decided =
+        is_complete && found.unchecked.reason[PROPERTY_RECOVERY] != UNCHECKED_TOO_MANY_SUCCESSORS;
+    if (found.violated == PROPERTY_COUNT)
         return decided || found.stats.limit == LIMIT_INTERRUPT;
 
     mark_path(self, self->path, found.steps);
-    check->sets = false;
-    struct search_limits near = *limits; /* the first pass has not looked for stuck states */
-    near.states_max = scale * check->config.first_pass;
+    check->uses_sets = false;
+    struct search_limits shallow_limits =
+        *limits; /* the first pass has not looked for stuck states */
+    shallow_limits.states_max = scale * check->config.first_pass;
     /* If only L1 is in doubt, try the states near the start first.  With UINT64_MAX, the limit
-     * in `near` counts as the user's, so that L1 is judged. */
+     * in `shallow_limits` counts as the user's, so that L1 is judged. */
     if (safe)
-        search_reduced(self, near, UINT64_MAX);
-    if (!safe || check->broken == PROPERTY_COUNT)
+        search_reduced(self, shallow_limits, UINT64_MAX);
+    if (!safe || check->violated == PROPERTY_COUNT)
         (void)search_states(self, *limits, scale * SET_STATES, GUIDED);
     /* These limits were our own, and are not to be reported as the user's. */
     if (check->stats.limit == LIMIT_STATES)
@@ -539,7 +553,7 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
 
     /* A violation of safety on real links ends the check.  A stuck state does so only if safety
      * is known to hold, since a violation of safety is to be reported first. */
-    return check->broken == PROPERTY_L1 ? safe : check->broken != PROPERTY_COUNT;
+    return check->violated == PROPERTY_RECOVERY ? safe : check->violated != PROPERTY_COUNT;
 }
 
 /* Runs the whole search.  Most programs are decided long before all their states are seen: by a
@@ -548,36 +562,37 @@ static bool search_sets(struct explorer *self, const struct search_limits *limit
  * none decides, the exhaustive search follows. */
 static void search_in_passes(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
-    struct search_limits alone = *limits; /* so that a pass always ends at the same state */
-    alone.jobs = 1;
+    struct search_limits single_threaded =
+        *limits; /* so that a pass always ends at the same state */
+    single_threaded.jobs = 1;
     /* first_pass is the number of states in the first pass; 0 asks for no passes. */
     const uint64_t first = check->config.first_pass;
     bool more = first > 0;
 
     for (uint64_t scale = 1; more && scale * first < limits->states_max; scale *= PASS_GROWTH) {
-        search_reduced(self, alone, scale * first);
+        search_reduced(self, single_threaded, scale * first);
         /* Only a pass that has stopped at its number of states leaves something to do. */
         if (check->stats.limit != LIMIT_STATES || self->cache.err != ERR_NONE)
             return;
-        if (check->broken != PROPERTY_COUNT)
+        if (check->violated != PROPERTY_COUNT)
             break; /* its level may have one with fewer faults */
-        const struct search_stats seen = check->stats;
+        const struct search_stats pass_stats = check->stats;
         /* The walks get about as much work as the pass, and more with more nodes; the factor is
          * not critical. */
         const uint64_t steps = scale * first * (uint64_t)(self->nodes - 1) / 2;
-        if (search_at_random(self, alone, steps, seen))
+        if (search_random_walks(self, single_threaded, steps, pass_stats))
             return;
 
-        (void)leads_soon(self, self->path->state); /* sets cannot show that a node really leads */
-        /* Without terms, sets only grow.  sets_fail says that an earlier run with them ended in
+        (void)elects_soon(self, self->path->state); /* sets cannot show that a node really leads */
+        /* Without terms, sets only grow.  sets_failed says that an earlier run with them ended in
          * an error. */
-        more = self->cache.has_terms && !check->method.sets_fail;
-        if (more && self->led && search_sets(self, limits, scale, &more))
+        more = self->cache.has_terms && !check->method.sets_failed;
+        if (more && self->has_seen_leader && search_sets(self, limits, scale, &more))
             return;
 
-        check->sets = false;
+        check->uses_sets = false;
         /* Sets will not decide it, so take longer walks before the exhaustive search. */
-        if (!more && search_at_random(self, alone, PASS_GROWTH * steps, seen))
+        if (!more && search_random_walks(self, single_threaded, PASS_GROWTH * steps, pass_stats))
             return;
     }
 
@@ -588,33 +603,33 @@ static void search_in_passes(struct explorer *self, const struct search_limits *
  * sets have no times, and so are not tried. */
 static void search_timed(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
-    if (check->method.after_runs) {
+    if (check->method.random_runs_done) {
         search_reduced(self, *limits, UINT64_MAX);
         return;
     }
 
-    check->broken = PROPERTY_COUNT;
+    check->violated = PROPERTY_COUNT;
     check->steps = 0;
     /* A first_pass of 0 asks for nothing but the exhaustive search. */
     if (check->config.first_pass > 0)
         timed_runs_search(self, limits);
-    check->led = self->led;
-    check->walked = check->broken != PROPERTY_COUNT;
+    check->has_seen_leader = self->has_seen_leader;
+    check->is_from_walk = check->violated != PROPERTY_COUNT;
     if (search_is_interrupted(limits))
         check->stats.limit = LIMIT_INTERRUPT;
-    self->cache.needed.after_runs =
-        !check->walked && check->stats.limit == LIMIT_NONE && self->cache.err == ERR_NONE;
+    self->cache.required_method.random_runs_done =
+        !check->is_from_walk && check->stats.limit == LIMIT_NONE && self->cache.err == ERR_NONE;
 }
 
-/* Starts the nodes, and returns the highest term to be explored: `given`, unless that is 0.
+/* Starts the nodes, and returns the highest term to be explored: `specified`, unless that is 0.
  * Terms need not be 1, 2, 3, so the default is the highest that a node takes when each is woken
  * twice.  It fails if that is more than a state can hold.  With a clock, time bounds the terms. */
-static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
+static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t specified) {
     uint16_t local[EXPLORE_NODES_MAX];
-    uint32_t highest = given > 0 ? given : ELECTION_TRIES;
+    uint32_t highest = specified > 0 ? specified : ELECTION_TRIES;
     for (uint8_t node = 0; node < nodes; node++) {
         const uint32_t first = cache_first_step(cache, node);
-        if (first == 0 || cache->step[first].wrong)
+        if (first == 0 || cache->step[first].is_invalid)
             return (uint8_t)highest; /* reported later */
         local[node] = cache->step[first].outcome[0].local;
         /* A node that hands over no `memory` cannot be explored; explore() reports that. */
@@ -622,17 +637,17 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
             return (uint8_t)highest;
     }
 
-    if (cache->method.timed)
-        return given > 0 ? given : EXPLORE_TERMS_MAX;
+    if (cache->method.is_timed)
+        return specified > 0 ? specified : EXPLORE_TERMS_MAX;
 
-    for (int i = 0; i < ELECTION_TRIES * nodes && given == 0; i++) {
+    for (int i = 0; i < ELECTION_TRIES * nodes && specified == 0; i++) {
         uint16_t *at = &local[i % nodes];
-        if (!cache->local[*at].waits)
+        if (!cache->local[*at].has_timer)
             continue;
 
         const uint32_t woken =
-            cache_step(cache, (struct node_question){ *at, .input = INPUT_WAKE }, QUESTION_REAL);
-        if (woken == 0 || cache->step[woken].wrong)
+            cache_step(cache, (struct node_query){ *at, .input = INPUT_WAKE }, QUERY_REAL);
+        if (woken == 0 || cache->step[woken].is_invalid)
             continue;
 
         *at = cache->step[woken].outcome[0].local;
@@ -652,7 +667,7 @@ static uint8_t derive_terms(struct cache *cache, uint8_t nodes, uint8_t given) {
 
 /* Takes the faults that the programs waive out of the bounds.  Message sets still have them, but
  * what is found there must come again within the bounds. */
-static void spare(struct explore_config *config, unsigned waived) {
+static void remove_waived_faults(struct explore_config *config, unsigned waived) {
     static const unsigned fault[BOUND_COUNT] = { [BOUND_KILLS] = SURVIVES(RESTART),
                                                  [BOUND_LOSSES] = SURVIVES(LOSS),
                                                  [BOUND_DUPLICATES] = SURVIVES(DUPLICATE),
@@ -662,14 +677,15 @@ static void spare(struct explore_config *config, unsigned waived) {
             config->bound[i] = 0;
     }
 
-    config->bounds_late |= (waived & SURVIVES(DELAY)) != 0;
+    config->has_late_bound |= (waived & SURVIVES(DELAY)) != 0;
 }
 
 /* Has the model a waived fault that no bound takes out?  Without a clock, messages and timers are
  * late at will.  And a full link loses messages, as a lossy or a cut one does. */
 static bool has_waived_fault(const struct program_check *check) {
     const unsigned losing = SURVIVES(LOSS) | SURVIVES(PARTITION);
-    return (!check->method.timed && (check->waived & (SURVIVES(DELAY) | SURVIVES(PAUSE))) != 0) ||
+    return (!check->method.is_timed &&
+            (check->waived & (SURVIVES(DELAY) | SURVIVES(PAUSE))) != 0) ||
            (check->waived & losing) == losing;
 }
 
@@ -678,15 +694,15 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
     /* An earlier try may have set these. */
-    check->sets = false;
-    check->walked = false;
-    const bool derives_end = check->method.timed && check->config.until_ms == 0;
+    check->uses_sets = false;
+    check->is_from_walk = false;
+    const bool derives_end = check->method.is_timed && check->config.until_ms == 0;
     if (derives_end)
         check->config.until_ms = EXPLORE_UNTIL_MAX_MS;
     /* model_start() returns false after an error, if the start violates a property, or if terms
-     * turn out to have names; then `broken` is PROPERTY_COUNT, and run() tries again. */
+     * turn out to have names; then `violated` is PROPERTY_COUNT, and run() tries again. */
     if (!model_start(self, self->path)) {
-        check->broken = (enum property)self->path->action.broken;
+        check->violated = (enum property)self->path->action.violated;
         return;
     }
 
@@ -701,8 +717,8 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
 
     /* The start state depends on the end, so it is made again. */
     if (derives_end) {
-        const uint16_t until_ms = timed_runs_derive_end(self, limits);
-        const bool renamed = cache->named_terms && self->names == 1;
+        const uint16_t until_ms = timed_runs_derive_time_bound(self, limits);
+        const bool renamed = cache->has_named_terms && self->entries_per_term == 1;
         check->config.until_ms = renamed ? 0 : until_ms;
         if (cache->err == ERR_NONE)
             explore(self, limits);
@@ -710,9 +726,9 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
     }
 
     /* The table of the nodes' permutations; if there is one, symmetry is tried. */
-    if (check->config.symmetry)
+    if (check->config.uses_symmetry)
         model_symmetry_open(self);
-    if (check->method.timed)
+    if (check->method.is_timed)
         search_timed(self, limits);
     else
         search_in_passes(self, limits);
@@ -722,36 +738,36 @@ static void explore(struct explorer *self, const struct search_limits *limits) {
 
 /* Is check->gap what comes of the same questions every time?  If it is not, the programs have a
  * clock or random numbers of their own. */
-static bool gap_repeats(struct explorer *self, const uint32_t *steps) {
+static bool is_gap_reproducible(struct explorer *self, const uint32_t *steps) {
     const struct program_check *check = self->check;
     struct memory_gap again;
     for (int i = 0; i < GAP_TRIALS; i++) {
         (void)cache_verify(&self->cache, steps, check->steps, 0, &again);
         if (memcmp(&again, &check->gap, sizeof again) != 0)
-            return self->cache.gives_up != NULL && self->cache.gives_up();
+            return self->cache.is_cancelled != NULL && self->cache.is_cancelled();
     }
 
     return true;
 }
 
 /* Finds out why an answer was another when the `steps` of the counterexample and all others were
- * asked again with `varies`: it depends on the time, on the seed, on what a process did before its
- * `init`, on something that is missing in `memory`, or on nothing that it was told. */
-static void explain_difference(struct explorer *self, const uint32_t *steps, unsigned varies) {
+ * asked again with `vary_flags`: it depends on the time, on the seed, on what a process did before
+ * its `init`, on something that is missing in `memory`, or on nothing that it was told. */
+static void diagnose_difference(struct explorer *self, const uint32_t *steps, unsigned vary_flags) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    if (varies != 0 && cache_verify(cache, steps, check->steps, 0, &check->gap)) {
-        const bool by_time = varies == VARY_TIME ||
-                             ((varies & VARY_TIME) != 0 &&
+    if (vary_flags != 0 && cache_verify(cache, steps, check->steps, 0, &check->gap)) {
+        const bool by_time = vary_flags == VARY_TIME ||
+                             ((vary_flags & VARY_TIME) != 0 &&
                               !cache_verify(cache, steps, check->steps, VARY_TIME, &check->gap));
-        cache->needed.timed |= by_time;
-        cache->needed.seeded |= !by_time;
-    } else if (!gap_repeats(self, steps)) {
-        check->doubt = UNJUDGED_UNREPEATABLE;
-    } else if (cache->inits > 0) {
-        cache->needed.fresh_inits = true;
+        cache->required_method.is_timed |= by_time;
+        cache->required_method.varies_seeds |= !by_time;
+    } else if (!is_gap_reproducible(self, steps)) {
+        check->inconclusive_reason = UNCHECKED_NONDETERMINISTIC;
+    } else if (cache->reused_init_count > 0) {
+        cache->required_method.needs_fresh_process = true;
     } else {
-        check->forgets = true;
+        check->has_memory_gap = true;
     }
 }
 
@@ -760,41 +776,41 @@ static void explain_difference(struct explorer *self, const uint32_t *steps, uns
 static void verify_memory(struct explorer *self, const struct search_limits *limits) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    uint32_t *steps = cache_allocated(cache, calloc(check->steps + 1, sizeof *steps));
+    uint32_t *steps = cache_check_allocation(cache, calloc(check->steps + 1, sizeof *steps));
     if (steps == NULL)
         return;
 
     for (uint32_t i = 0; i < check->steps; i++)
         steps[i] = self->path[i + 1].action.step;
-    if (check->broken == PROPERTY_COUNT)
-        cache->gives_up = limits->interrupted;
+    if (check->violated == PROPERTY_COUNT)
+        cache->is_cancelled = limits->interrupted;
 
     /* The same questions show whether it mattered that time stood still, or that seeds were equal.
      */
-    unsigned varies = check->method.timed ? 0 : VARY_TIME;
-    if (check->broken != PROPERTY_COUNT && !check->method.seeded)
-        varies |= VARY_SEED;
-    if (!cache_verify(cache, steps, check->steps, varies, &check->gap))
-        explain_difference(self, steps, varies);
-    if (cache->gives_up != NULL && cache->gives_up())
+    unsigned vary_flags = check->method.is_timed ? 0 : VARY_TIME;
+    if (check->violated != PROPERTY_COUNT && !check->method.varies_seeds)
+        vary_flags |= VARY_SEED;
+    if (!cache_verify(cache, steps, check->steps, vary_flags, &check->gap))
+        diagnose_difference(self, steps, vary_flags);
+    if (cache->is_cancelled != NULL && cache->is_cancelled())
         check->stats.limit = LIMIT_INTERRUPT;
 
     free(steps);
 }
 
 /* After a whole search in which no node has led: returns why that need not be the programs' fault,
- * or UNJUDGED_NOT if it is. */
-static enum unjudged_reason excuse_no_leader(struct explorer *self) {
-    if (self->check->method.timed || leads_within(self, self->path->state, LATE_WAKES))
-        return UNJUDGED_BOUNDS;
+ * or UNCHECKED_NONE if it is. */
+static enum unchecked_reason no_leader_exemption(struct explorer *self) {
+    if (self->check->method.is_timed || elects_within(self, self->path->state, LATE_WAKES))
+        return UNCHECKED_BOUNDS;
     if (cache_depends_on_real_time(&self->cache, &self->check->gap))
-        return UNJUDGED_UNREPEATABLE;
-    return cache_depends_on_seed(&self->cache) ? UNJUDGED_STILL : UNJUDGED_NOT;
+        return UNCHECKED_NONDETERMINISTIC;
+    return cache_depends_on_seed(&self->cache) ? UNCHECKED_DEPENDS_ON_SEED : UNCHECKED_NONE;
 }
 
 /* Is the check to begin again with another method? */
 static bool needs_other_method(const struct cache *cache) {
-    return memcmp(&cache->needed, &cache->method, sizeof cache->method) != 0;
+    return memcmp(&cache->required_method, &cache->method, sizeof cache->method) != 0;
 }
 
 /* Fills in the rest of the result from the cache: which properties could not be judged and why,
@@ -803,61 +819,63 @@ static bool needs_other_method(const struct cache *cache) {
 static void summarize(struct explorer *self) {
     struct program_check *check = self->check;
     struct cache *cache = &self->cache;
-    enum unjudged_reason *why = check->unjudged.why;
+    enum unchecked_reason *reasons = check->unchecked.reason;
     check->has_terms = cache->has_terms;
     /* S1 and S3 need nodes that report terms, and S6 a node that names another as its leader. */
-    why[PROPERTY_S3] = check->has_terms ? UNJUDGED_NOT : UNJUDGED_TERM;
-    why[PROPERTY_S1] = why[PROPERTY_S3];
-    why[PROPERTY_S6] = UNJUDGED_LEADER;
-    why[PROPERTY_S2] = cache->has_leases ? UNJUDGED_NOT : UNJUDGED_LEASE;
-    if (check->method.timed)
-        why[PROPERTY_L1] = UNJUDGED_TIMED;
-    for (uint32_t i = 1; i <= cache->locals; i++) {
+    reasons[PROPERTY_VOTE_AND_TERM] = check->has_terms ? UNCHECKED_NONE : UNCHECKED_NO_TERMS;
+    reasons[PROPERTY_ELECTION_SAFETY] = reasons[PROPERTY_VOTE_AND_TERM];
+    reasons[PROPERTY_KNOWN_LEADER] = UNCHECKED_NO_LEADER_REPORTS;
+    reasons[PROPERTY_SINGLE_LEADER] = cache->has_leases ? UNCHECKED_NONE : UNCHECKED_NO_LEASES;
+    if (check->method.is_timed)
+        reasons[PROPERTY_RECOVERY] = UNCHECKED_TIME_BOUND;
+    for (uint32_t i = 1; i <= cache->local_count; i++) {
         const uint8_t leader = cache->local[i].reported.leader;
         if (leader != NODE_NONE && leader != cache->local[i].node)
-            why[PROPERTY_S6] = UNJUDGED_NOT;
+            reasons[PROPERTY_KNOWN_LEADER] = UNCHECKED_NONE;
     }
 
-    const bool early = check->stats.limit != LIMIT_NONE && !check->led; /* nothing to tell yet */
+    const bool early =
+        check->stats.limit != LIMIT_NONE && !check->has_seen_leader; /* nothing to tell yet */
     /* Random runs alone say nothing about L1 (recovery). */
     const bool is_unsearched =
-        check->stats.limit != LIMIT_NONE && check->stats.states == 0 && !check->method.timed;
+        check->stats.limit != LIMIT_NONE && check->stats.states == 0 && !check->method.is_timed;
     for (int i = 0; i < PROPERTY_COUNT; i++) {
-        if ((early && why[i] != UNJUDGED_NOT) || (i == PROPERTY_L1 && is_unsearched))
-            why[i] = UNJUDGED_STOPPED;
-        if (check->doubt != UNJUDGED_NOT && (PROGRAM_CHECK_PROPERTIES >> i & 1) != 0)
-            why[i] = check->doubt;
+        if ((early && reasons[i] != UNCHECKED_NONE) || (i == PROPERTY_RECOVERY && is_unsearched))
+            reasons[i] = UNCHECKED_STOPPED;
+        if (check->inconclusive_reason != UNCHECKED_NONE &&
+            (PROGRAM_CHECK_PROPERTIES >> i & 1) != 0)
+            reasons[i] = check->inconclusive_reason;
     }
 
-    check->answers = cache->steps;
+    check->response_count = cache->step_count;
     for (uint32_t i = 1; i <= check->steps; i++) {
-        check->waits += self->path[i].action.kind == ACTION_WAIT;
-        check->duplicates |= self->path[i].action.kind == ACTION_DUPLICATE;
+        check->wait_steps += self->path[i].action.kind == ACTION_WAIT;
+        check->has_duplicate |= self->path[i].action.kind == ACTION_DUPLICATE;
     }
 
-    if (check->broken != PROPERTY_COUNT && check->steps > 0 && has_waived_fault(check))
+    if (check->violated != PROPERTY_COUNT && check->steps > 0 && has_waived_fault(check))
         cache_fail(cache, ERR_USAGE, "its counterexample may need a fault that the program waives");
 
     for (int node = 0; node < check->config.elect.nodes; node++)
         cache->wrote_files |= process_has_files(&cache->process[node]);
-    if (cache->wrote_files &&
-        (check->broken != PROPERTY_COUNT || check->forgets || check->doubt != UNJUDGED_NOT)) {
+    if (cache->wrote_files && (check->violated != PROPERTY_COUNT || check->has_memory_gap ||
+                               check->inconclusive_reason != UNCHECKED_NONE)) {
         cache_fail(cache, ERR_USAGE,
                    "the nodes keep files, which the search cannot roll back: `store` "
                    "what has to survive a crash");
     }
 
     /* What unrepeatable answers have led to means nothing. */
-    if (check->doubt != UNJUDGED_NOT)
-        check->broken = PROPERTY_COUNT;
+    if (check->inconclusive_reason != UNCHECKED_NONE)
+        check->violated = PROPERTY_COUNT;
 
     /* The judge of a trace waits a while before it asks whether a node has led, and how long two
      * have led without leases.  The search does not ask that. */
-    if (check->broken == PROPERTY_L1)
+    if (check->violated == PROPERTY_RECOVERY)
         check->header.programs.recover_us = STUCK_US;
     check->header.programs.is_recover_assumed = true;
     check->header.programs.overlap_us = (check->steps + 1) * PROGRAM_CHECK_STEP_US +
-                                        check->config.until_ms * US_PER_MS * check->method.timed;
+                                        check->config.until_ms * US_PER_MS * check->method.is_timed;
 }
 
 /* Makes the explorer and runs the check once: derives the bound on terms, searches, and verifies
@@ -869,27 +887,27 @@ static enum err run(struct program_check *check, const char *command, struct lau
         return err_describe(info, ERR_NO_MEMORY, "out of memory for the search");
 
     struct cache *cache = &self->cache;
-    check->broken = PROPERTY_COUNT;
+    check->violated = PROPERTY_COUNT;
     check->explorer = self;
     pthread_mutex_init(&self->lock, NULL);
     self->check = check;
-    self->path = cache_allocated(cache, malloc(sizeof *self->path));
+    self->path = cache_check_allocation(cache, malloc(sizeof *self->path));
     cache->header = &check->header;
     cache->config = &check->config;
     cache->method = check->method;
-    cache->needed = check->method;
+    cache->required_method = check->method;
     cache->command = command;
     cache->launcher = launcher;
 
     /* A program may take long to start.  Later, an answer that is cut short would be blamed.
-     * So Ctrl-C may end the wait for an answer, through launcher->gives_up, only here. */
-    bool (*const gives_up)(void) = launcher->gives_up;
-    launcher->gives_up = limits->interrupted;
+     * So Ctrl-C may end the wait for an answer, through launcher->is_cancelled, only here. */
+    bool (*const is_cancelled)(void) = launcher->is_cancelled;
+    launcher->is_cancelled = limits->interrupted;
     check->config.highest_term =
         derive_terms(cache, check->config.elect.nodes, check->config.highest_term);
-    launcher->gives_up = gives_up;
+    launcher->is_cancelled = is_cancelled;
     check->waived = cache->waived;
-    spare(&check->config, check->waived);
+    remove_waived_faults(&check->config, check->waived);
     if (search_is_interrupted(limits))
         check->stats.limit = LIMIT_INTERRUPT;
 
@@ -899,26 +917,29 @@ static enum err run(struct program_check *check, const char *command, struct lau
         /* A message that found its link full may be to blame.  A slower search can tell.
          * It notes in each state whether a link has been full (tracks_full), and excuses those
          * states. */
-        again = (check->broken == PROPERTY_S6 || check->broken == PROPERTY_L1) &&
-                (check->stats.overflows > 0 || check->walked) && !self->tracks_full;
+        again =
+            (check->violated == PROPERTY_KNOWN_LEADER || check->violated == PROPERTY_RECOVERY) &&
+            (check->stats.overflows > 0 || check->is_from_walk) && !self->tracks_full;
         self->tracks_full |= again;
 
         /* Terms may turn out to have names, and then states need entries for those.
          * self->names is 1 while states are laid out without them. */
-        again |= cache->named_terms && self->names == 1 && check->broken == PROPERTY_COUNT;
+        again |= cache->has_named_terms && self->entries_per_term == 1 &&
+                 check->violated == PROPERTY_COUNT;
     }
 
-    if (cache->err == ERR_NONE && (check->stats.states > 0 || check->walked))
+    if (cache->err == ERR_NONE && (check->stats.states > 0 || check->is_from_walk))
         verify_memory(self, limits);
 
-    const bool goes_on = cache->err == ERR_NONE && !needs_other_method(cache);
-    const bool whole = check->stats.limit == LIMIT_NONE && check->broken == PROPERTY_COUNT;
+    const bool should_continue = cache->err == ERR_NONE && !needs_other_method(cache);
+    const bool is_complete = check->stats.limit == LIMIT_NONE && check->violated == PROPERTY_COUNT;
     /* With a clock, a leader that says that it holds no lease has not led. */
-    if (check->method.timed && cache->names_leases && !cache->has_leases)
-        check->led = false;
-    if (goes_on && whole && !check->led && !check->forgets && check->doubt == UNJUDGED_NOT)
-        check->doubt = excuse_no_leader(self);
-    if (goes_on && cache->err == ERR_NONE)
+    if (check->method.is_timed && cache->reports_leases && !cache->has_leases)
+        check->has_seen_leader = false;
+    if (should_continue && is_complete && !check->has_seen_leader && !check->has_memory_gap &&
+        check->inconclusive_reason == UNCHECKED_NONE)
+        check->inconclusive_reason = no_leader_exemption(self);
+    if (should_continue && cache->err == ERR_NONE)
         summarize(self);
     *info = cache->info;
     return cache->err;
@@ -929,7 +950,7 @@ enum err program_check_run(struct program_check *self, const char *command,
                            struct err_info *info) {
     /* Begin again for as long as the programs turn out to need another method.  None is tried
      * twice, so that comes to an end. */
-    const struct program_check asked = *self;
+    const struct program_check original = *self;
     for (;;) {
         const enum err err = run(self, command, launcher, limits, info);
         if (self->explorer == NULL || err == ERR_BUSY)
@@ -938,21 +959,21 @@ enum err program_check_run(struct program_check *self, const char *command,
         /* With message sets the nodes may have been given more than they ever get within the
          * bounds. */
         struct cache *cache = &self->explorer->cache;
-        cache->needed.sets_fail |= err != ERR_NONE && self->explorer->tried_sets;
+        cache->required_method.sets_failed |= err != ERR_NONE && self->explorer->tried_sets;
         if (!needs_other_method(cache))
             return err;
 
         /* Random runs count for nothing if their restarts were not real ones. */
-        struct program_method method = cache->needed;
-        if (method.fresh_inits && !self->method.fresh_inits)
-            method.after_runs = false;
+        struct program_method method = cache->required_method;
+        if (method.needs_fresh_process && !self->method.needs_fresh_process)
+            method.random_runs_done = false;
 
         const uint32_t runs = self->runs;
         program_check_close(self);
-        *self = asked;
+        *self = original;
         self->explorer = NULL;
         self->method = method;
-        self->runs = method.after_runs ? runs : 0;
+        self->runs = method.random_runs_done ? runs : 0;
     }
 }
 
@@ -964,7 +985,7 @@ void program_check_close(struct program_check *self) {
     cache_close(&explorer->cache);
     pthread_mutex_destroy(&explorer->lock);
     free(explorer->path);
-    free(explorer->quiet.data);
+    free(explorer->quiescent.data);
     free(explorer);
     self->explorer = NULL;
 }
@@ -974,17 +995,17 @@ void program_check_close(struct program_check *self) {
 /* Lets the host carry out the cached answer of an action, so that it emits the events.  Messages
  * that the model lost are lost here, too, and a crash or a wrong answer ends as it would in a run.
  * `before` is the state before the action, or NULL at the start. */
-static void replay_answer(struct explorer *self, struct host *host, const uint16_t *before,
-                          struct action action) {
+static void replay_response(struct explorer *self, struct host *host, const uint16_t *before,
+                            struct action action) {
     const struct step *step = &self->cache.step[action.step];
-    const uint64_t done = step->outcome[action.outcome].done;
-    const struct lost_sends lost = model_overflow(self, before, action);
+    const uint64_t done = step->outcome[action.outcome].done_mask;
+    const struct lost_sends lost = model_lost_sends(self, before, action);
     struct sim *sim = &host->sim;
     const char *line;
     int bit = 0; /* of the next message or store */
     /* A lease counts from here; the host has written no line for an `init`. */
-    host->node[action.node].asked_local_us = ring_local_us(&sim->ring, action.node);
-    for (size_t at = 0, length; answer_next(&step->answer, &at, &line, &length);) {
+    host->node[action.node].request_local_us = network_local_us(&sim->network, action.node);
+    for (size_t at = 0, length; response_next_line(&step->response, &at, &line, &length);) {
         /* After a crash midway, the lines behind the last output that happened were never
          * written. */
         if (action.outcome > 0 && done >> bit == 0)
@@ -992,67 +1013,69 @@ static void replay_answer(struct explorer *self, struct host *host, const uint16
 
         /* If the line is a message, it is in flight afterwards, with the id ring.last_id. */
         const enum parsed_kind kind = host_handle_line(host, action.node, line, length);
-        const bool left = (done >> bit & 1) != 0;
-        if (kind == PARSED_MESSAGE && (!left || (lost.all >> bit & 1) != 0)) {
-            self->check->loses_repeat = (lost.repeated >> bit & 1) != 0;
-            const bool is_full = left && !self->check->loses_repeat;
-            ENSURE(sim_lose(sim, sim->ring.last_id, action.node, is_full ? DROP_FULL : DROP_LOSS));
-            self->check->loses_repeat = false;
+        const bool was_sent = (done >> bit & 1) != 0;
+        if (kind == PARSED_MESSAGE && (!was_sent || (lost.all >> bit & 1) != 0)) {
+            self->check->is_dropping_repeat = (lost.repeated >> bit & 1) != 0;
+            const bool is_full = was_sent && !self->check->is_dropping_repeat;
+            ENSURE(
+                sim_drop(sim, sim->network.last_id, action.node, is_full ? DROP_FULL : DROP_LOSS));
+            self->check->is_dropping_repeat = false;
         }
 
         bit += kind == PARSED_MESSAGE || kind == PARSED_STORE;
     }
 
     if (action.outcome > 0)
-        host_end_life(host, action.node);
-    if (step->end == ANSWER_WHOLE)
+        host_end_incarnation(host, action.node);
+    if (step->end == RESPONSE_COMPLETE)
         return;
 
     /* the host needs the process, for what it wrote to stderr */
     struct host_node *node = &host->node[action.node];
-    /* `asked` is the type of the line that awaits an answer, for the error's text.  The host has
+    /* `original` is the type of the line that awaits an answer, for the error's text.  The host has
      * sent no `init` itself, so it is empty after one. */
-    if (node->asked[0] == '\0')
-        text_copy(node->asked, sizeof node->asked, "init");
+    if (node->request_type[0] == '\0')
+        text_copy(node->request_type, sizeof node->request_type, "init");
     node->process = self->cache.process[action.node];
     memset(&self->cache.process[action.node], 0, sizeof node->process);
     /* The program has exited, or its answer did not end properly.  The time is only for the
      * error's text: a program that has written nothing yet was given longer. */
-    if (step->end == ANSWER_ENDED)
-        host_ended(host, action.node, step->exit);
+    if (step->end == RESPONSE_EXITED)
+        host_handle_exit(host, action.node, step->exit_description);
     else
-        host_report_answer(host, action.node, step->end,
-                           node->lines == 0 ? ANSWER_INIT_NS : ANSWER_STEP_NS);
+        host_report_response(host, action.node, step->end,
+                             node->lines == 0 ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS);
 }
 
 /* Does in the host what an action does, except for the node's answer: a crash, a wake, a restart, a
- * request to resign, a `tell`, or the delivery or loss of the oldest message on a link. */
+ * request to resign, a `injection`, or the delivery or loss of the oldest message on a link. */
 static void replay_action(const struct explorer *self, struct host *host, struct action action) {
     struct sim *sim = &host->sim;
     struct command command = command_for(COMMAND_KILL, set_of(action.node));
-    command.mid_answer = action.outcome > 0;
-    if (action.kind == ACTION_KILL || command.mid_answer)
-        ring_command(&sim->ring, &command);
+    command.mid_response = action.outcome > 0;
+    if (action.kind == ACTION_KILL || command.mid_response)
+        network_command(&sim->network, &command);
     if (action.kind == ACTION_KILL)
-        host_end_life(host, action.node);
+        host_end_incarnation(host, action.node);
     if (action.kind == ACTION_WAKE)
-        sim_time(sim, action.node);
+        sim_fire_timer(sim, action.node);
 
     if (action.kind == ACTION_REVIVE || action.kind == ACTION_RESIGN) {
         command.kind = action.kind == ACTION_REVIVE ? COMMAND_REVIVE : COMMAND_RESIGN;
-        ring_command(&sim->ring, &command);
+        network_command(&sim->network, &command);
     }
 
-    if (action.kind == ACTION_TELL) {
-        struct command tell = command_for(COMMAND_TELL, set_of(action.node));
-        text_copy(tell.body, sizeof tell.body,
+    if (action.kind == ACTION_INJECT) {
+        struct command injection = command_for(COMMAND_TELL, set_of(action.node));
+        text_copy(injection.body, sizeof injection.body,
                   strchr(self->check->config.messages[action.message], '{'));
-        ring_command(&sim->ring, &tell);
+        network_command(&sim->network, &injection);
     }
 
     if (action.kind == ACTION_REVIVE) {
-        host->node[action.node].begun = true; /* start no program: its answer is in the cache */
-        ring_start(&sim->ring, action.node);
+        host->node[action.node].is_init_sent =
+            true; /* start no program: its answer is in the cache */
+        network_start(&sim->network, action.node);
     }
 
     if (action.from == NODE_NONE)
@@ -1060,73 +1083,73 @@ static void replay_action(const struct explorer *self, struct host *host, struct
 
     /* The list has the node's incoming messages by due time.  Those with id 0 are the host's own
      * error replies. */
-    const struct sim_flight *oldest = sim->first[action.node];
+    const struct sim_entry *oldest = sim->head[action.node];
     /* The model has made this move, so such a message is in the list. */
     while (oldest->frame.id == 0 || oldest->frame.message.from != action.from)
         oldest = oldest->next;
     const uint64_t id = oldest->frame.id;
     if (action.kind == ACTION_LOSE)
-        ENSURE(sim_lose(sim, id, action.from, DROP_LOSS));
+        ENSURE(sim_drop(sim, id, action.from, DROP_LOSS));
     else
-        ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_copy(sim, id) : id));
+        ENSURE(sim_deliver(sim, action.kind == ACTION_DUPLICATE ? sim_duplicate(sim, id) : id));
 }
 
 bool program_check_replay(struct program_check *check, struct event_sink *sink) {
     struct explorer *self = check->explorer;
-    const bool stuck = check->broken == PROPERTY_L1;
+    const bool stuck = check->violated == PROPERTY_RECOVERY;
     struct host *host = calloc(1, sizeof *host); /* large */
     if (host == NULL)
         return false;
 
-    struct ring *ring = &host->sim.ring;
+    struct network *ring = &host->sim.network;
     host_init(host, &check->header, self->cache.command, self->cache.launcher);
     ring->sink = sink;
 
     /* messages stay in flight until the path says what becomes of them */
     struct command slow = command_for(COMMAND_DELAY, SET_EMPTY);
     slow.delay_us = TIME_NEVER / 2;
-    (void)ring_set_links(ring, &slow);
+    (void)network_set_links(ring, &slow);
 
     for (uint8_t node = 0; node < self->nodes; node++) {
         /* `begun` tells the host that the node has had its `init`, so it starts no process. */
-        host->node[node].begun = true;
-        ring_start(ring, node);
+        host->node[node].is_init_sent = true;
+        network_start(ring, node);
     }
 
     /* the first steps are the nodes' `init`, up to one that went wrong */
-    for (uint8_t node = 0; node < self->nodes && node < self->cache.steps; node++) {
+    for (uint8_t node = 0; node < self->nodes && node < self->cache.step_count; node++) {
         const struct action init = { .kind = ACTION_REVIVE, .node = node, .step = node + 1u };
-        replay_answer(self, host, NULL, init);
+        replay_response(self, host, NULL, init);
     }
 
     for (uint32_t i = 0; i <= check->steps; i++) {
         /* path[0] is the start, which was replayed above.  A move with step 0 has no answer. */
         const struct action action = self->path[i].action;
-        check->replaying = i;
-        ring->now_us = check->method.timed ? timed_now_ms(self, self->path[i].state) * US_PER_MS
-                                           : i * PROGRAM_CHECK_STEP_US;
+        check->replay_step = i;
+        ring->now_us = check->method.is_timed ? timed_now_ms(self, self->path[i].state) * US_PER_MS
+                                              : i * PROGRAM_CHECK_STEP_US;
         if (i > 0)
             replay_action(self, host, action);
         if (i > 0 && action.step != 0)
-            replay_answer(self, host, self->path[i - 1].state, action);
-        if (stuck && i == self->stuck)
-            ring_note(ring, NOTE_REMARK, "from here on nobody can ever lead");
-        if (self->loop > 0 && i == check->steps - self->loop)
-            ring_note(ring, NOTE_REMARK,
-                      text_temp("the next %u steps can repeat for ever", self->loop));
+            replay_response(self, host, self->path[i - 1].state, action);
+        if (stuck && i == self->stuck_step)
+            network_note(ring, NOTE_PLAIN, "from here on nobody can ever lead");
+        if (self->loop_length > 0 && i == check->steps - self->loop_length)
+            network_note(ring, NOTE_PLAIN,
+                         text_temp("the next %u steps can repeat for ever", self->loop_length));
     }
 
     /* nothing is violated at any one moment, so let time pass until L1 is */
     const char *end =
         "nothing can happen any more: nothing is under way, and nobody waits for a wake";
-    if (self->loop > 0)
+    if (self->loop_length > 0)
         end = "and so on for ever";
-    if (self->race)
+    if (self->has_unbounded_terms)
         end = "and so on, in higher and higher terms";
 
     ring->now_us += STUCK_US + 1;
     if (stuck)
-        ring_note(ring, NOTE_REMARK, end);
+        network_note(ring, NOTE_PLAIN, end);
     host_close(host, 0);
     free(host);
     return true;

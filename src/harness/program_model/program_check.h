@@ -28,11 +28,12 @@ struct memory_gap {
 /* How the programs are explored.  A check begins with all of these off, and begins again with one
  * more whenever the programs turn out to need it. */
 struct program_method {
-    bool timed;       /* with a clock: they look at `now_ms`, or report leases */
-    bool after_runs;  /* timed: random runs have found nothing, so the exhaustive search follows */
-    bool fresh_inits; /* a used process does not answer `init` as a new one does */
-    bool seeded;      /* seeds differ: a violation may have come of their all being 0 */
-    bool sets_fail;   /* with message sets the programs went wrong, so it does without */
+    bool is_timed;            /* with a clock: they look at `now_ms`, or report leases */
+    bool random_runs_done;    /* timed: random runs have found nothing, so the exhaustive search
+                                 follows */
+    bool needs_fresh_process; /* a used process does not answer `init` as a new one does */
+    bool varies_seeds;        /* seeds differ: a violation may have come of their all being 0 */
+    bool sets_failed;         /* with message sets the programs went wrong, so it does without */
 };
 
 struct program_check {
@@ -44,28 +45,29 @@ struct program_check {
     unsigned waived; /* as survival.waived */
     uint32_t runs;   /* timed: the random runs that were made */
     struct search_stats stats;
-    uint32_t answers;     /* that the programs were asked for */
-    bool symmetric;       /* the nodes are interchangeable, and the search used that */
-    bool sets;            /* it used message sets, which cover more than was asked */
-    bool walked;          /* a random walk found the violation */
-    bool led;             /* some node leads in some state */
-    bool has_terms;       /* some node reports one */
-    enum property broken; /* PROPERTY_COUNT: none */
-    uint32_t steps;       /* of its counterexample */
-    uint32_t waits;       /* of those steps, in which only time passes */
-    bool duplicates;      /* one of those steps duplicates a message */
-    uint32_t replaying;   /* the step whose events program_check_replay() is making */
-    bool loses_repeat;    /* the replay is dropping a message that equals the last on its link */
-    enum unjudged_reason doubt; /* why there is no verdict at all, or UNJUDGED_NOT */
-    bool forgets;               /* `memory` has a gap, so `broken` means nothing */
+    uint32_t response_count; /* that the programs were asked for */
+    bool used_symmetry;      /* the nodes are interchangeable, and the search used that */
+    bool uses_sets;          /* it used message sets, which cover more than was asked */
+    bool is_from_walk;       /* a random walk found the violation */
+    bool has_seen_leader;    /* some node leads in some state */
+    bool has_terms;          /* some node reports one */
+    enum property violated;  /* PROPERTY_COUNT: none */
+    uint32_t steps;          /* of its counterexample */
+    uint32_t wait_steps;     /* of those steps, in which only time passes */
+    bool has_duplicate;      /* one of those steps duplicates a message */
+    uint32_t replay_step;    /* the step whose events program_check_replay() is making */
+    bool is_dropping_repeat; /* the replay is dropping a message that equals the last on its link */
+    enum unchecked_reason
+        inconclusive_reason; /* why there is no verdict at all, or UNCHECKED_NONE */
+    bool has_memory_gap;     /* `memory` has a gap, so `violated` means nothing */
     struct memory_gap gap;
-    struct unjudged unjudged;
+    struct unchecked unchecked;
     struct explorer *explorer; /* owned */
 };
 
 /* Borrows command and launcher until program_check_close(), which is due even after an error.
- * Errors: ERR_USAGE (these programs cannot be explored), ERR_NO_START, ERR_BUDGET, ERR_NO_MEMORY,
- * and those of process_start(). */
+ * Errors: ERR_USAGE (these programs cannot be explored), ERR_START_FAILED, ERR_BUDGET,
+ * ERR_NO_MEMORY, and those of process_start(). */
 enum err program_check_run(struct program_check *self, const char *command,
                            struct launcher *launcher, const struct search_limits *limits,
                            struct err_info *info);

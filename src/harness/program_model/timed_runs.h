@@ -9,7 +9,7 @@
 #include "harness/model_checker/search.h"
 
 /* Returns until when the search is to go: far enough for an election, a lease and a failover. */
-uint16_t timed_runs_derive_end(struct explorer *self, const struct search_limits *limits);
+uint16_t timed_runs_derive_time_bound(struct explorer *self, const struct search_limits *limits);
 
 /* Makes random runs, the same every time, and counts them in check->runs.  If one violates a
  * property, it is shrunk and left in self->path, check->steps and check->broken. */

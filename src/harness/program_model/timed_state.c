@@ -23,30 +23,32 @@ enum { BEYOND_MS = UINT16_MAX };
 
 /* Returns the time that is so long after that of a state. */
 static uint16_t time_after(const struct explorer *self, const uint16_t *state, int32_t ms) {
-    const int32_t at_ms = state[self->now] + ms;
+    const int32_t at_ms = state[self->now_offset] + ms;
     return at_ms > self->check->config.until_ms ? BEYOND_MS : (uint16_t)at_ms;
 }
 
 bool timed_is_due(const struct explorer *self, const uint16_t *state, uint8_t node) {
-    return state[self->wakes + node] != 0 && state[self->wakes + node] == state[self->now];
+    return state[self->wakes_offset + node] != 0 &&
+           state[self->wakes_offset + node] == state[self->now_offset];
 }
 
-bool timed_take(const struct explorer *self, uint16_t *state, uint8_t node,
-                const struct step *step) {
+bool timed_apply_step(const struct explorer *self, uint16_t *state, uint8_t node,
+                      const struct step *step) {
     const struct local *local = &self->cache.local[state[node]];
-    uint16_t *wake_ms = &state[self->wakes + node], *lease_ms = &state[self->leases + node];
-    if (!local->waits)
+    uint16_t *wake_ms = &state[self->wakes_offset + node],
+             *lease_ms = &state[self->leases_offset + node];
+    if (!local->has_timer)
         *wake_ms = 0;
-    else if (step->wake_ms != DURATION_KEPT)
+    else if (step->wake_ms != DURATION_UNCHANGED)
         *wake_ms = time_after(self, state, step->wake_ms);
 
-    if (!reported_leads(&local->reported) || step->lease_ms == 0)
+    if (!reported_is_leader(&local->reported) || step->lease_ms == 0)
         *lease_ms = 0;
-    else if (step->lease_ms != DURATION_KEPT)
+    else if (step->lease_ms != DURATION_UNCHANGED)
         *lease_ms = time_after(self, state, step->lease_ms);
 
     for (int other = 0; other < self->nodes && *lease_ms != 0; other++) {
-        if (other != node && state[self->leases + other] != 0)
+        if (other != node && state[self->leases_offset + other] != 0)
             return true;
     }
 
@@ -59,37 +61,37 @@ static int mark_slow_links(const struct explorer *self, uint16_t *state) {
     for (int from = 0; from < self->nodes; from++) {
         uint16_t slow = 0;
         for (int to = 0; to < self->nodes; to++) {
-            if (state[model_link_at(self, from, to)] != 0)
+            if (state[model_link_offset(self, from, to)] != 0)
                 slow |= (uint16_t)(1u << to);
         }
 
-        more += __builtin_popcount(slow & ~(unsigned)state[self->slow + from]);
-        state[self->slow + from] = slow;
+        more += __builtin_popcount(slow & ~(unsigned)state[self->slow_offset + from]);
+        state[self->slow_offset + from] = slow;
     }
 
     return more;
 }
 
-bool timed_wait(const struct explorer *self, uint16_t *state, bool any_delay) {
+bool timed_advance(const struct explorer *self, uint16_t *state, bool allows_any_delay) {
     uint16_t next_ms = BEYOND_MS;
     for (int node = 0; node < self->nodes; node++) {
-        const uint16_t wake_ms = state[self->wakes + node];
+        const uint16_t wake_ms = state[self->wakes_offset + node];
         if (wake_ms != 0 && wake_ms < next_ms)
             next_ms = wake_ms;
     }
 
-    if (next_ms == state[self->now] || next_ms == BEYOND_MS)
+    if (next_ms == state[self->now_offset] || next_ms == BEYOND_MS)
         return false;
 
-    const int late = any_delay ? 0 : mark_slow_links(self, state);
-    if (late > state[self->late])
+    const int late = allows_any_delay ? 0 : mark_slow_links(self, state);
+    if (late > state[self->late_offset])
         return false;
 
-    state[self->late] -= (uint16_t)late;
-    state[self->now] = next_ms;
+    state[self->late_offset] -= (uint16_t)late;
+    state[self->now_offset] = next_ms;
     for (int node = 0; node < self->nodes; node++) {
-        if (state[self->leases + node] <= next_ms)
-            state[self->leases + node] = 0;
+        if (state[self->leases_offset + node] <= next_ms)
+            state[self->leases_offset + node] = 0;
     }
 
     return true;

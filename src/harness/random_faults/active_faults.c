@@ -25,7 +25,7 @@ static void command_batch_add(struct command_batch *self, const struct command *
 /* Appends the commands of statements, one on each line.  It leaves out one that does not parse,
  * as when a word for nodes stands for nobody in a small cluster. */
 static void command_batch_add_statements(struct command_batch *self, const char *statements,
-                                         const struct who_context *context) {
+                                         const struct selector_context *context) {
     for (const char *at = statements, *end = at + strlen(at); at < end;) {
         struct statement statement;
         struct statement_error error;
@@ -45,43 +45,45 @@ static void command_batch_add_statements(struct command_batch *self, const char 
 /* ---- beginning ---- */
 
 /* Notes what a command of this fault does. */
-static void take_command(struct overlap *self, struct fault_in_force *fault,
-                         const struct command *command) {
-    (void)cuts_command(&self->cuts, command);
-    (void)cuts_command(&fault->cuts, command);
+static void record_command(struct active_faults *self, struct active_fault *fault,
+                           const struct command *command) {
+    (void)cuts_apply(&self->cuts, command);
+    (void)cuts_apply(&fault->cuts, command);
 
     if (command->kind == COMMAND_PARTITION)
-        fault->aside = command->group[0];
+        fault->disabled = command->group[0];
     if (command->kind == COMMAND_PAUSE)
-        fault->paused = set_or(fault->paused, command->who);
-    else if (command_is_midway(command))
-        fault->dying = set_or(fault->dying, command->who);
+        fault->paused = set_union(fault->paused, command->nodes);
+    else if (command_is_deferred(command))
+        fault->crash_pending = set_union(fault->crash_pending, command->nodes);
     else if (command_kills(command->kind))
-        fault->killed = set_or(fault->killed, command->who);
+        fault->killed = set_union(fault->killed, command->nodes);
 }
 
-struct fault_in_force *overlap_begin(struct overlap *self, const struct aimed_fault *fault,
-                                     struct node_set target, const char *statements,
-                                     const struct who_context *context, struct command_batch *out) {
+struct active_fault *active_faults_add(struct active_faults *self,
+                                       const struct scheduled_fault *fault, struct node_set target,
+                                       const char *statements,
+                                       const struct selector_context *context,
+                                       struct command_batch *out) {
     const int first = out->count;
     command_batch_add_statements(out, statements, context);
-    if (fault->form->repair[0] == '\0' || out->count == first)
+    if (fault->definition->repair[0] == '\0' || out->count == first)
         return NULL;
 
     REQUIRE(self->count < SCHEDULE_CAPACITY);
-    struct fault_in_force *added = &self->fault[self->count++];
-    *added = (struct fault_in_force){ .fault = *fault, .end_us = TIME_NEVER };
+    struct active_fault *added = &self->fault[self->count++];
+    *added = (struct active_fault){ .fault = *fault, .end_us = TIME_NEVER };
     cuts_init(&added->cuts, context->elect->nodes);
     for (int i = first; i < out->count && i < (int)COUNT_OF(out->command); i++)
-        take_command(self, added, &out->command[i]);
+        record_command(self, added, &out->command[i]);
 
-    added->aside = set_or(added->aside, set_or(added->killed, added->paused));
-    if (cuts_any(&added->cuts) && !form_has(fault->form, TRAIT_UNAIMED))
-        added->aside = set_or(added->aside, target);
+    added->disabled = set_union(added->disabled, set_union(added->killed, added->paused));
+    if (cuts_any(&added->cuts) && !fault_template_has(fault->definition, TRAIT_FIXED_TARGET))
+        added->disabled = set_union(added->disabled, target);
 
-    self->killed = set_or(self->killed, added->killed);
-    self->dying = set_or(self->dying, added->dying);
-    self->paused = set_or(self->paused, added->paused);
+    self->killed = set_union(self->killed, added->killed);
+    self->crash_pending = set_union(self->crash_pending, added->crash_pending);
+    self->paused = set_union(self->paused, added->paused);
     return added;
 }
 
@@ -91,10 +93,11 @@ struct fault_in_force *overlap_begin(struct overlap *self, const struct aimed_fa
 static enum command_kind link_state(const struct cuts *cuts, uint8_t from, uint8_t to) {
     if (cuts_reach(cuts, from, to))
         return COMMAND_HEAL;
-    return cuts_hold(cuts, from, to) ? COMMAND_HOLD : COMMAND_CUT;
+    return cuts_is_held(cuts, from, to) ? COMMAND_HOLD : COMMAND_CUT;
 }
 
-static enum command_kind wanted_state(const struct overlap *self, uint8_t from, uint8_t to) {
+static enum command_kind required_state(const struct active_faults *self, uint8_t from,
+                                        uint8_t to) {
     for (int i = 0; i < self->count; i++) {
         if (!cuts_reach(&self->fault[i].cuts, from, to))
             return link_state(&self->fault[i].cuts, from, to);
@@ -105,24 +108,25 @@ static enum command_kind wanted_state(const struct overlap *self, uint8_t from, 
 
 /* Returns the next command that a link needs, or COMMAND_COUNT.  One that is to fail in the other
  * way is healed first. */
-static enum command_kind next_change(const struct overlap *self, uint8_t from, uint8_t to) {
-    const enum command_kind now = link_state(&self->cuts, from, to);
-    const enum command_kind wanted = wanted_state(self, from, to);
-    if (now == wanted)
+static enum command_kind next_change(const struct active_faults *self, uint8_t from, uint8_t to) {
+    const enum command_kind current = link_state(&self->cuts, from, to);
+    const enum command_kind required = required_state(self, from, to);
+    if (current == required)
         return COMMAND_COUNT;
-    return now == COMMAND_HEAL ? wanted : COMMAND_HEAL;
+    return current == COMMAND_HEAL ? required : COMMAND_HEAL;
 }
 
-static void change_links(struct overlap *self, struct command command, struct command_batch *out) {
-    (void)cuts_command(&self->cuts, &command);
+static void change_links(struct active_faults *self, struct command command,
+                         struct command_batch *out) {
+    (void)cuts_apply(&self->cuts, &command);
     command_batch_add(out, &command);
 }
 
-static void repair_links(struct overlap *self, struct command_batch *out) {
-    bool any_stays = false;
+static void repair_links(struct active_faults *self, struct command_batch *out) {
+    bool has_active_cut = false;
     for (int i = 0; i < self->count; i++)
-        any_stays |= cuts_any(&self->fault[i].cuts);
-    if (!any_stays && cuts_any(&self->cuts))
+        has_active_cut |= cuts_any(&self->fault[i].cuts);
+    if (!has_active_cut && cuts_any(&self->cuts))
         change_links(self, command_for(COMMAND_HEAL, SET_EMPTY), out);
 
     for (uint8_t from = 0; from < self->cuts.nodes; from++) {
@@ -140,42 +144,42 @@ static void repair_links(struct overlap *self, struct command_batch *out) {
 }
 
 static void add_unless_empty(struct command_batch *out, enum command_kind kind,
-                             struct node_set who) {
-    const struct command command = command_for(kind, who);
-    if (!set_is_empty(who))
+                             struct node_set nodes) {
+    const struct command command = command_for(kind, nodes);
+    if (!set_is_empty(nodes))
         command_batch_add(out, &command);
 }
 
-static void repair_nodes(struct overlap *self, struct command_batch *out) {
-    struct node_set killed = SET_EMPTY, dying = SET_EMPTY, paused = SET_EMPTY;
+static void repair_nodes(struct active_faults *self, struct command_batch *out) {
+    struct node_set killed = SET_EMPTY, crash_pending = SET_EMPTY, paused = SET_EMPTY;
     for (int i = 0; i < self->count; i++) {
-        killed = set_or(killed, self->fault[i].killed);
-        dying = set_or(dying, self->fault[i].dying);
-        paused = set_or(paused, self->fault[i].paused);
+        killed = set_union(killed, self->fault[i].killed);
+        crash_pending = set_union(crash_pending, self->fault[i].crash_pending);
+        paused = set_union(paused, self->fault[i].paused);
     }
 
     /* `revive` also calls off a death that is still to come. */
     const struct node_set revived =
-        set_minus(set_or(self->killed, set_minus(self->dying, dying)), killed);
+        set_minus(set_union(self->killed, set_minus(self->crash_pending, crash_pending)), killed);
     add_unless_empty(out, COMMAND_RESUME, set_minus(self->paused, paused));
     add_unless_empty(out, COMMAND_REVIVE, revived);
 
     self->paused = paused;
     self->killed = set_minus(self->killed, revived);
-    self->dying = set_minus(self->dying, revived);
+    self->crash_pending = set_minus(self->crash_pending, revived);
 }
 
 /* Adds the repairs that are about neither links nor lives, unless another fault has the same. */
-static void repair_rest(const struct overlap *self, const struct fault_form *form,
-                        const struct who_context *context, struct command_batch *out) {
+static void repair_other(const struct active_faults *self, const struct fault_template *definition,
+                         const struct selector_context *context, struct command_batch *out) {
     for (int i = 0; i < self->count; i++) {
-        if (text_equal(self->fault[i].fault.form->repair, form->repair))
+        if (text_equal(self->fault[i].fault.definition->repair, definition->repair))
             return;
     }
 
     struct command_batch repairs;
     repairs.count = 0;
-    command_batch_add_statements(&repairs, form->repair, context);
+    command_batch_add_statements(&repairs, definition->repair, context);
 
     for (int i = 0; i < repairs.count; i++) {
         const enum command_kind kind = repairs.command[i].kind;
@@ -184,16 +188,16 @@ static void repair_rest(const struct overlap *self, const struct fault_form *for
     }
 }
 
-void overlap_repair(struct overlap *self, int64_t now_us, const struct who_context *context,
-                    struct command_batch *out) {
+void active_faults_repair(struct active_faults *self, int64_t now_us,
+                          const struct selector_context *context, struct command_batch *out) {
     for (int i = self->count - 1; i >= 0; i--) {
-        struct fault_in_force *fault = &self->fault[i];
-        const struct fault_form *form = fault->fault.form;
+        struct active_fault *fault = &self->fault[i];
+        const struct fault_template *definition = fault->fault.definition;
         if (fault->end_us > now_us)
             continue;
 
         memmove(fault, fault + 1, (size_t)(--self->count - i) * sizeof *fault);
-        repair_rest(self, form, context, out);
+        repair_other(self, definition, context, out);
     }
 
     repair_links(self, out);

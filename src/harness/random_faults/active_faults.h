@@ -19,31 +19,33 @@ struct command_batch {
     struct command command[STATEMENT_COMMANDS_MAX];
 };
 
-struct fault_in_force {
-    struct aimed_fault fault;
-    int64_t end_us;                        /* TIME_NEVER: not known yet, or it lasts */
-    struct node_set aside;                 /* the nodes that it keeps from taking part */
-    struct node_set killed, dying, paused; /* dying: in the middle of an answer to come */
+struct active_fault {
+    struct scheduled_fault fault;
+    int64_t end_us;                                /* TIME_NEVER: not known yet, or it lasts */
+    struct node_set disabled;                      /* the nodes that it keeps from taking part */
+    struct node_set killed, crash_pending, paused; /* dying: in the middle of an answer to come */
     struct cuts cuts;
 };
 
 /* It begins all zero, but for cuts_init() of `cuts`. */
-struct overlap {
+struct active_faults {
     int count;
-    struct fault_in_force fault[SCHEDULE_CAPACITY]; /* the oldest first */
+    struct active_fault fault[SCHEDULE_CAPACITY]; /* the oldest first */
 
     /* What the commands so far have brought about. */
     struct cuts cuts;
-    struct node_set killed, dying, paused;
+    struct node_set killed, crash_pending, paused;
 };
 
 /* Adds the commands that begin a fault, which is aimed at `target`.  Returns it, without an end,
  * or NULL if it needs no repair. */
-struct fault_in_force *overlap_begin(struct overlap *self, const struct aimed_fault *fault,
-                                     struct node_set target, const char *statements,
-                                     const struct who_context *context, struct command_batch *out);
+struct active_fault *active_faults_add(struct active_faults *self,
+                                       const struct scheduled_fault *fault, struct node_set target,
+                                       const char *statements,
+                                       const struct selector_context *context,
+                                       struct command_batch *out);
 
 /* Adds the commands that repair the faults whose end has come, and that put back what the others
  * need. */
-void overlap_repair(struct overlap *self, int64_t now_us, const struct who_context *context,
-                    struct command_batch *out);
+void active_faults_repair(struct active_faults *self, int64_t now_us,
+                          const struct selector_context *context, struct command_batch *out);

@@ -24,7 +24,7 @@
 #include "runtime/session/subject_builtin.h"
 #include "runtime/session/subject_program.h"
 
-enum { LASTING_EVERY = 3 }; /* of so many runs of the built-in election, one leaves faults */
+enum { PERMANENT_EVERY = 3 }; /* of so many runs of the built-in election, one leaves faults */
 
 enum {
     FIRST_SEED_NODES = 3,
@@ -34,28 +34,29 @@ enum {
 };
 
 /* With an amount of 0, DELAY, LOSS and the like switch their fault off. */
-static void add_cure(struct fault_plan *self, enum command_kind kind) {
+static void add_final_repair(struct fault_plan *self, enum command_kind kind) {
     REQUIRE(self->count < FAULTS_MAX);
 
     self->fault[self->count++] = (struct fault){
-        .at_us = self->calm_us,
-        .cure = true,
+        .at_us = self->faults_end_us,
+        .is_final_repair = true,
         .command = command_for(kind, set_all(self->config.nodes)),
     };
 }
 
-void plan_add_cures(struct fault_plan *self) {
-    static const enum command_kind cures[PLAN_CURES_MAX] = {
+void plan_add_final_repairs(struct fault_plan *self) {
+    static const enum command_kind repairs[PLAN_FINAL_REPAIRS_MAX] = {
         COMMAND_DELAY, COMMAND_LOSS,  COMMAND_DUPLICATE, COMMAND_REORDER, COMMAND_HEAL,
         COMMAND_DRIFT, COMMAND_CLOCK, COMMAND_DISK,      COMMAND_RESUME,  COMMAND_REVIVE,
     };
-    const bool steps_clocks = (self->aimed->profile.survives.claimed & SURVIVES(CLOCK_STEP)) != 0;
+    const bool steps_clocks = (self->options->profile.survives.claimed & SURVIVES(CLOCK_STEP)) != 0;
 
-    for (size_t i = 0; i < COUNT_OF(cures); i++) {
-        if (self->leaves_faults && (cures[i] == COMMAND_HEAL || cures[i] == COMMAND_REVIVE))
+    for (size_t i = 0; i < COUNT_OF(repairs); i++) {
+        if (self->has_permanent_faults &&
+            (repairs[i] == COMMAND_HEAL || repairs[i] == COMMAND_REVIVE))
             continue;
-        if (cures[i] != COMMAND_CLOCK || steps_clocks)
-            add_cure(self, cures[i]);
+        if (repairs[i] != COMMAND_CLOCK || steps_clocks)
+            add_final_repair(self, repairs[i]);
     }
 }
 
@@ -105,10 +106,10 @@ static void draw_ring(struct rng *rng, uint8_t nodes, uint8_t ring[NODES_MAX]) {
 void plan_draw(struct fault_plan *self, const struct plan_options *options, uint64_t seed) {
     memset(self, 0, sizeof *self);
     self->seed = seed;
-    self->aimed = options;
+    self->options = options;
     self->nodes_min = options->nodes_min;
     self->programs = options->programs;
-    self->calm_us = TIME_NEVER;
+    self->faults_end_us = TIME_NEVER;
     self->end_us = TIME_NEVER;
 
     struct rng rng;
@@ -116,20 +117,20 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
     const uint8_t first_nodes = (uint8_t)time_max(FIRST_SEED_NODES, options->nodes_min);
     const uint8_t nodes = ramp_up(self, first_nodes, draw_size(&rng, options));
     draw_ring(&rng, nodes, self->ring);
-    elect_ring(&self->config, self->ring, nodes);
+    elect_set_ring(&self->config, self->ring, nodes);
     self->config.policy = options->policy;
     self->config.broken = options->broken;
     self->config.timers = timers_derive(nodes, options->policy, &options->timers);
 
-    self->leaves_faults = options->leaves_faults;
+    self->has_permanent_faults = options->has_permanent_faults;
     if (options->programs == NULL && options->faults_us == 0)
-        self->leaves_faults |= rng_below(&rng, LASTING_EVERY) == 0;
+        self->has_permanent_faults |= rng_below(&rng, PERMANENT_EVERY) == 0;
 }
 
 int plan_count_schedules(const struct fault_plan *self) {
-    if (self->aimed->faults_us > 0)
+    if (self->options->faults_us > 0)
         return FAULTS_MAX;
-    if (self->aimed->profile.has_memory || self->leaves_faults)
+    if (self->options->profile.has_memory || self->has_permanent_faults)
         return 1;
 
     return ramp_up(self, 1, SCHEDULES_WITHOUT_MEMORY);
@@ -139,16 +140,16 @@ int plan_count_schedules(const struct fault_plan *self) {
 
 int plan_count_faults(const struct fault_plan *self) {
     int count = self->count;
-    while (count > 0 && self->fault[count - 1].cure)
+    while (count > 0 && self->fault[count - 1].is_final_repair)
         count--;
     return count;
 }
 
-void plan_adopt(struct fault_plan *self, const struct fault_plan *done) {
-    *self = *done;
-    self->count = (uint16_t)plan_count_faults(done);
-    if (self->calm_us < self->end_us)
-        plan_add_cures(self);
+void plan_from_recording(struct fault_plan *self, const struct fault_plan *recorded) {
+    *self = *recorded;
+    self->count = (uint16_t)plan_count_faults(recorded);
+    if (self->faults_end_us < self->end_us)
+        plan_add_final_repairs(self);
 }
 
 int64_t plan_recovery_us(const struct fault_plan *self) {
@@ -157,13 +158,14 @@ int64_t plan_recovery_us(const struct fault_plan *self) {
     if (self->programs != NULL)
         return self->programs->recover_us;
 
-    const int64_t bound_us = self->leaves_faults ? timers_half_connected_recovery_us(timers)
-                                                 : timers_recovery_us(timers);
+    const int64_t bound_us = self->has_permanent_faults
+                                 ? timers_partial_partition_recovery_us(timers)
+                                 : timers_recovery_us(timers);
     if (self->config.policy != QUORUM_ACTIVE)
         return bound_us;
     /* Changes of the list lie a membership delay apart, and a revived node waits to join. */
     return bound_us + self->config.nodes * timers_membership_delay_us(timers) +
-           timers_join_us(timers);
+           timers_join_delay_us(timers);
 }
 
 /* The set without the removed node, and with every later node numbered one lower. */
@@ -174,11 +176,11 @@ static struct node_set close_gap(struct node_set set, uint8_t removed) {
 
 /* Rewrites a command for a ring without this node.  Returns false if nothing is left of it. */
 static bool remove_node(struct command *command, uint8_t removed) {
-    if (set_equal(command->who, set_of(removed)) || command->from == removed ||
+    if (set_equal(command->nodes, set_of(removed)) || command->from == removed ||
         command->to == removed)
         return false;
 
-    command->who = close_gap(command->who, removed);
+    command->nodes = close_gap(command->nodes, removed);
     if (command->from != NODE_NONE && command->from > removed)
         command->from--;
     if (command->to != NODE_NONE && command->to > removed)
@@ -196,7 +198,7 @@ static bool remove_node(struct command *command, uint8_t removed) {
     return command->kind != COMMAND_PARTITION || command->group_count > 0;
 }
 
-bool plan_without_node(struct fault_plan *self, uint8_t removed) {
+bool plan_remove_node(struct fault_plan *self, uint8_t removed) {
     const uint16_t count = self->count;
     uint8_t nodes = 0;
     REQUIRE(removed < self->config.nodes);
@@ -215,9 +217,9 @@ bool plan_without_node(struct fault_plan *self, uint8_t removed) {
     }
 
     self->ring[nodes] = 0;
-    /* elect_ring() is given a clean array, so that no successor of the larger ring is left. */
+    /* elect_set_ring() is given a clean array, so that no successor of the larger ring is left. */
     memset(self->config.next, 0, sizeof self->config.next);
-    elect_ring(&self->config, self->ring, nodes);
+    elect_set_ring(&self->config, self->ring, nodes);
 
     /* The timers that a user can set stay, so that the faults still fall where they fell. */
     self->config.timers = timers_derive(nodes, self->config.policy, &self->config.timers);
@@ -241,7 +243,7 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
     header.engine = ENGINE_SIM;
     header.seed = self->seed;
     header.elect = self->config;
-    header.programs.recover_us = self->aimed->recover_us;
+    header.programs.recover_us = self->options->recover_us;
 
     if (self->programs != NULL) {
         /* The policy and the broken rules belong to the built-in election. */
@@ -251,7 +253,7 @@ struct trace_header plan_header(const struct fault_plan *self, const char *progr
         header.programs = *self->programs;
     }
 
-    header.max_downtime_us = self->aimed->max_downtime_us;
+    header.max_downtime_us = self->options->max_downtime_us;
     memcpy(header.ring, self->ring, sizeof header.ring);
     return header;
 }

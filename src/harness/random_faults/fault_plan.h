@@ -1,8 +1,8 @@
 /* A plan: plain data that determines a simulated run with random faults to the byte.
  *
  * At first it has only the cluster, and its faults are aimed while it runs
- * (harness/random_faults/nemesis.h). The commands that were given make a plan that is `as_done`.
- * From calm_us on, a leader is due. */
+ * (harness/random_faults/nemesis.h). The commands that were given make a plan that is
+ * `is_recorded`.  From faults_end_us on, a leader is due. */
 #pragma once
 
 #include <stdbool.h>
@@ -21,16 +21,16 @@
 /* A command, and when it is given. */
 struct fault {
     int64_t at_us;
-    bool cure; /* ends the faults: shrinking keeps it */
+    bool is_final_repair; /* ends the faults: shrinking keeps it */
     struct command command;
 };
 
-enum { FAULTS_MAX = 190, PLAN_CURES_MAX = 10 };
+enum { FAULTS_MAX = 190, PLAN_FINAL_REPAIRS_MAX = 10 };
 
 struct plan_options;
 
 /* What shrinking has left of the schedules of a seed.  All zero: they are whole. */
-struct aimed_part {
+struct schedule_subset {
     struct item_set dropped; /* faults, counted through all schedules */
     uint8_t variation;       /* others draw other lengths, and other nodes of those that suit */
 };
@@ -40,12 +40,12 @@ struct fault_plan {
     struct elect_config config;
     uint8_t ring[NODES_MAX]; /* the order of the nodes */
     uint8_t nodes_min;       /* shrinking leaves at least so many */
-    bool as_done; /* the commands as they were carried out: none is aimed, and none is added */
-    int64_t calm_us, end_us;
-    const struct programs *programs;  /* borrowed; NULL: the built-in election */
-    const struct plan_options *aimed; /* borrowed */
-    struct aimed_part part;
-    bool leaves_faults; /* its cures repair neither cuts nor crashes */
+    bool is_recorded; /* the commands as they were carried out: none is aimed, and none is added */
+    int64_t faults_end_us, end_us;
+    const struct programs *programs;    /* borrowed; NULL: the built-in election */
+    const struct plan_options *options; /* borrowed */
+    struct schedule_subset subset;
+    bool has_permanent_faults; /* its cures repair neither cuts nor crashes */
     uint16_t count;
     struct fault fault[FAULTS_MAX]; /* in the order of time */
 };
@@ -65,7 +65,7 @@ struct plan_options {
     struct program_profile profile;
     const char *const *messages; /* borrowed: JSON bodies to `tell` programs */
     int message_count;
-    bool leaves_faults; /* the last cuts and crashes of a run are never repaired */
+    bool has_permanent_faults; /* the last cuts and crashes of a run are never repaired */
 };
 
 /* Draws the cluster of a seed.  The same options and seed always give the same plan. */
@@ -74,22 +74,24 @@ void plan_draw(struct fault_plan *self, const struct plan_options *options, uint
 /* Returns how many schedules of faults the run has at most, one after the other. */
 int plan_count_schedules(const struct fault_plan *self);
 
-/* Adds, at calm_us, the commands that end the faults: all, unless it `leaves_faults`. */
-void plan_add_cures(struct fault_plan *self);
+/* Adds, at faults_end_us, the commands that end the faults: all, unless it `has_permanent_faults`.
+ */
+void plan_add_final_repairs(struct fault_plan *self);
 
 /* Returns how many commands come before the cures. */
 int plan_count_faults(const struct fault_plan *self);
 
 /* Makes it the commands that a run has given, with all cures if its faults have ended.  A cure that
  * changed nothing was not given, but is needed once shrinking has dropped an earlier repair. */
-void plan_adopt(struct fault_plan *self, const struct fault_plan *done);
+void plan_from_recording(struct fault_plan *self, const struct fault_plan *recorded);
 
 /* Removes a node from the plan, keeping the other faults and the timers; later nodes move up a
  * name.  Returns false, and changes nothing, if the ring is as small as it may be. */
-bool plan_without_node(struct fault_plan *self, uint8_t removed);
+bool plan_remove_node(struct fault_plan *self, uint8_t removed);
 
-/* How long after calm_us there must be a leader, by L1 (recovery).  Lasting cuts make it longer,
- * and so does `quorum active`, whose list of members may have to change once for each node. */
+/* How long after faults_end_us there must be a leader, by L1 (recovery).  Lasting cuts make it
+ * longer, and so does `quorum active`, whose list of members may have to change once for each node.
+ */
 int64_t plan_recovery_us(const struct fault_plan *self);
 
 /* The header for a trace of this plan; `program` is the name of the program that writes it. */

@@ -27,22 +27,22 @@ enum {
      * That shows whether it had stored what they promise. */
     REVIVE_WITHIN_HOPS = 8,
     TAKEOVER_TENTHS = 20, /* for so long another leader is waited for */
-    LONGER_TENTHS = 15,
+    EXTRA_WAIT_TENTHS = 15,
     SLOW_ELECTION_TENTHS = 40,
     STEADY_RENEWALS = 2, /* after which a leader is taken to stay, unless it is struck */
-    TURNS_TAIL_TENTHS = 3,
+    STAGES_TAIL_TENTHS = 3,
     EPISODES_TAIL_TENTHS = 15,
 };
 
-static int64_t tenths_us(const struct aim *self, int tenths) {
+static int64_t tenths_us(const struct nemesis *self, int tenths) {
     return self->elect.timers.vote_timeout_us * tenths / TENTHS_PER_P;
 }
 
-static int64_t draw_below_us(struct aim *self, int64_t bound_us) {
+static int64_t draw_below_us(struct nemesis *self, int64_t bound_us) {
     return rng_below(&self->rng, (uint32_t)time_min(time_max(bound_us, 1), UINT32_MAX));
 }
 
-static uint8_t draw_node(struct aim *self, struct node_set among) {
+static uint8_t draw_node(struct nemesis *self, struct node_set among) {
     uint32_t nth = rng_below(&self->rng, set_count(among));
     uint8_t node = 0;
     while (!set_has(among, node) || nth-- > 0)
@@ -52,7 +52,8 @@ static uint8_t draw_node(struct aim *self, struct node_set among) {
 
 /* Returns when a fault ends whose length counts from now.  A tenth of P is longer than many a
  * window, so it ends at any time within its last one. */
-static int64_t draw_end_us(struct aim *self, const struct aimed_fault *fault, int64_t now_us) {
+static int64_t draw_end_us(struct nemesis *self, const struct scheduled_fault *fault,
+                           int64_t now_us) {
     int64_t length_us = tenths_us(self, fault->length_tenths);
     if (length_us > 0)
         length_us -= draw_below_us(self, tenths_us(self, 1));
@@ -63,330 +64,340 @@ static int64_t draw_end_us(struct aim *self, const struct aimed_fault *fault, in
 
 /* Lets the faults that have outlasted enough turns begin their last stretch; with `all`, every
  * one. */
-static void count_turn(struct aim *self, int64_t now_us, bool all) {
-    for (int i = 0; i < self->overlap.count; i++) {
-        struct fault_in_force *in_force = &self->overlap.fault[i];
-        struct aimed_fault *fault = &in_force->fault;
-        if (in_force->end_us != TIME_NEVER || fault->is_lasting)
+static void age_faults(struct nemesis *self, int64_t now_us, bool all) {
+    for (int i = 0; i < self->active.count; i++) {
+        struct active_fault *active = &self->active.fault[i];
+        struct scheduled_fault *fault = &active->fault;
+        if (active->end_us != TIME_NEVER || fault->is_permanent)
             continue;
 
-        if (!all && --fault->outlasts > 0)
+        if (!all && --fault->outlasted_stages > 0)
             continue;
 
         /* One that was to outlast a turn which does not come lasts as long as that would have. */
         const int64_t from_us =
             all ? now_us + draw_below_us(self, tenths_us(self, TENTHS_PER_P)) : now_us;
-        in_force->end_us = draw_end_us(self, fault, from_us);
+        active->end_us = draw_end_us(self, fault, from_us);
     }
 }
 
 /* Returns when the last of the faults ends whose ends are known. */
-static int64_t repaired_us(const struct aim *self, int64_t now_us) {
+static int64_t repaired_us(const struct nemesis *self, int64_t now_us) {
     int64_t last_us = now_us;
-    for (int i = 0; i < self->overlap.count; i++) {
-        if (self->overlap.fault[i].end_us != TIME_NEVER)
-            last_us = time_max(last_us, self->overlap.fault[i].end_us);
+    for (int i = 0; i < self->active.count; i++) {
+        if (self->active.fault[i].end_us != TIME_NEVER)
+            last_us = time_max(last_us, self->active.fault[i].end_us);
     }
 
     return last_us;
 }
 
 /* Begins to wait for the moment of the next fault. */
-static void await_turn(struct aim *self, int64_t now_us) {
+static void await_stage(struct nemesis *self, int64_t now_us) {
     self->actor = NODE_NONE;
     self->is_watching = false;
-    self->has_waited_longer = false;
+    self->has_extended_wait = false;
     self->renewals = 0;
-    self->strike_us = TIME_NEVER;
+    self->inject_us = TIME_NEVER;
 
-    const struct aimed_fault *fault = &self->schedule.fault[self->next];
-    const bool is_over = self->next == self->schedule.count;
-    if (is_over || fault->moment == MOMENT_SETTLED)
-        count_turn(self, time_max(now_us + 1, self->quiet_us), true);
+    const struct scheduled_fault *fault = &self->schedule.fault[self->next_fault];
+    const bool is_over = self->next_fault == self->schedule.count;
+    if (is_over || fault->trigger == TRIGGER_STABLE)
+        age_faults(self, time_max(now_us + 1, self->quiet_until_us), true);
     if (is_over)
         return;
 
-    const int64_t free_us = time_max(repaired_us(self, now_us), self->quiet_us) + 1;
+    const int64_t free_us = time_max(repaired_us(self, now_us), self->quiet_until_us) + 1;
     const int64_t delay_us = tenths_us(self, fault->delay_tenths);
     self->skips = fault->skips;
-    self->watch_us = time_max(now_us, self->quiet_us);
-    self->is_watching = fault->moment != MOMENT_FAILOVER && fault->moment != MOMENT_RETURN;
+    self->watch_from_us = time_max(now_us, self->quiet_until_us);
+    self->is_watching =
+        fault->trigger != TRIGGER_FAILOVER && fault->trigger != TRIGGER_AFTER_REPAIR;
 
-    if (fault->moment == MOMENT_SETTLED) {
+    if (fault->trigger == TRIGGER_STABLE) {
         /* If no leader comes in that time, the run has failed.  But on a slow network none is due.
          */
         const int64_t wait_us =
             self->is_slow ? tenths_us(self, SLOW_ELECTION_TENTHS) : plan_recovery_us(self->plan);
-        self->watch_us = free_us;
-        self->strike_us = free_us + wait_us + delay_us;
-    } else if (fault->moment == MOMENT_FAILOVER) {
-        self->strike_us = now_us + 1 + delay_us;
-    } else if (fault->moment == MOMENT_TAKEOVER) {
-        self->strike_us = now_us + tenths_us(self, TAKEOVER_TENTHS);
+        self->watch_from_us = free_us;
+        self->inject_us = free_us + wait_us + delay_us;
+    } else if (fault->trigger == TRIGGER_FAILOVER) {
+        self->inject_us = now_us + 1 + delay_us;
+    } else if (fault->trigger == TRIGGER_TAKEOVER) {
+        self->inject_us = now_us + tenths_us(self, TAKEOVER_TENTHS);
     } else {
-        self->strike_us = free_us + delay_us;
+        self->inject_us = free_us + delay_us;
     }
 
-    if (fault->moment == MOMENT_SETTLED)
-        self->look_us = free_us;
+    if (fault->trigger == TRIGGER_STABLE)
+        self->poll_us = free_us;
 }
 
 /* Looks at the instant that has just ended for the moment of the next fault. */
-static void look(struct aim *self, int64_t now_us) {
-    const struct aimed_fault *fault = &self->schedule.fault[self->is_watching ? self->next : 0];
-    const enum fault_moment moment =
-        fault->moment == MOMENT_TAKEOVER ? MOMENT_ELECTION : fault->moment;
-    const struct node_set renewers = moments_nodes(&self->moments, self->state, MOMENT_RENEWAL);
-    struct node_set actors = moments_take(&self->moments, self->state, moment);
+static void poll_trigger(struct nemesis *self, int64_t now_us) {
+    const struct scheduled_fault *fault =
+        &self->schedule.fault[self->is_watching ? self->next_fault : 0];
+    const enum fault_trigger trigger =
+        fault->trigger == TRIGGER_TAKEOVER ? TRIGGER_ELECTION : fault->trigger;
+    const struct node_set renewers =
+        triggers_matching_nodes(&self->triggers, self->state, TRIGGER_RENEWAL);
+    struct node_set actors = triggers_consume(&self->triggers, self->state, trigger);
 
-    self->look_us = self->is_watching && now_us < self->watch_us ? self->watch_us : TIME_NEVER;
-    if (!self->is_watching || now_us < self->watch_us)
+    self->poll_us =
+        self->is_watching && now_us < self->watch_from_us ? self->watch_from_us : TIME_NEVER;
+    if (!self->is_watching || now_us < self->watch_from_us)
         return;
 
-    if (moment == MOMENT_SETTLED) {
+    if (trigger == TRIGGER_STABLE) {
         if (set_is_empty(state_leaders(self->state, now_us)))
             return;
 
-        self->strike_us = now_us + tenths_us(self, fault->delay_tenths);
+        self->inject_us = now_us + tenths_us(self, fault->delay_tenths);
         self->is_watching = false;
         return;
     }
 
     /* Under a steady leader no other step comes, and its heartbeats would use up the time. */
     self->renewals += !set_is_empty(renewers);
-    if (self->renewals > STEADY_RENEWALS && moment != MOMENT_RENEWAL &&
-        fault->moment != MOMENT_TAKEOVER) {
+    if (self->renewals > STEADY_RENEWALS && trigger != TRIGGER_RENEWAL &&
+        fault->trigger != TRIGGER_TAKEOVER) {
         actors = renewers;
     } else if (set_is_empty(actors) || self->skips-- > 0) {
         return;
     }
 
     self->actor = draw_node(self, actors);
-    self->strike_us = now_us + fault->delay_hops * self->elect.timers.hop_us;
+    self->inject_us = now_us + fault->delay_hops * self->elect.timers.hop_us;
     self->is_watching = false;
 }
 
 /* A step that has not come in time may still come, if an election is under way that can succeed.
  * So it is waited for once more. */
-static void wait_longer(struct aim *self, int64_t now_us) {
-    if (!self->is_watching || self->has_waited_longer || !state_can_elect(self->state))
+static void extend_wait(struct nemesis *self, int64_t now_us) {
+    if (!self->is_watching || self->has_extended_wait || !state_can_elect(self->state))
         return;
 
-    self->has_waited_longer = true;
-    self->strike_us = now_us + tenths_us(self, LONGER_TENTHS);
+    self->has_extended_wait = true;
+    self->inject_us = now_us + tenths_us(self, EXTRA_WAIT_TENTHS);
 }
 
 /* ---- striking ---- */
 
-/* Returns how the words for nodes are meant in a turn: `next` and `minority` count from its actor.
- * That is the leader, too, if no node leads. */
-static struct who_context context_of(const struct aim *self, uint8_t actor, int64_t now_us) {
+/* Returns how the words for nodes are meant in a turn: `next_fault` and `minority` count from its
+ * actor. That is the leader, too, if no node leads. */
+static struct selector_context context_of(const struct nemesis *self, uint8_t actor,
+                                          int64_t now_us) {
     const uint8_t leader = state_leader(self->state, now_us);
-    struct who_context context = who_context_now(self->state, leader != NODE_NONE ? leader : actor);
+    struct selector_context context =
+        selector_context_current(self->state, leader != NODE_NONE ? leader : actor);
     context.elect = &self->elect;
-    context.first = actor;
+    context.anchor = actor;
     return context;
 }
 
 /* Returns the nodes other than the actor that no fault has set aside, or else any one of them. */
-static struct node_set voters_of(struct aim *self, uint8_t actor) {
+static struct node_set voters_of(struct nemesis *self, uint8_t actor) {
     const struct node_set others = set_without(set_all(self->elect.nodes), actor);
     struct node_set voters = others;
-    for (int i = 0; i < self->overlap.count; i++)
-        voters = set_minus(voters, self->overlap.fault[i].aside);
+    for (int i = 0; i < self->active.count; i++)
+        voters = set_minus(voters, self->active.fault[i].disabled);
 
     return set_is_empty(voters) ? set_of(draw_node(self, others)) : voters;
 }
 
 /* Returns the nodes that a fault is aimed at, if that takes more than its words. */
-static struct node_set target_of(struct aim *self, const struct aimed_fault *fault,
-                                 const struct who_context *context) {
+static struct node_set target_of(struct nemesis *self, const struct scheduled_fault *fault,
+                                 const struct selector_context *context) {
     switch (fault->target) {
     case TARGET_ACTOR:
-        return set_of(context->first);
+        return set_of(context->anchor);
     case TARGET_VOTERS:
-        return voters_of(self, context->first);
+        return voters_of(self, context->anchor);
     case TARGET_LEADER:
         return set_of(context->leader);
     case TARGET_NEXT:
-        return who_nodes(context, 1u << WHO_NEXT);
+        return selectors_resolve(context, 1u << SELECTOR_NEXT);
     default:
         return SET_EMPTY;
     }
 }
 
-static void begin_fault(struct aim *self, const struct aimed_fault *fault,
-                        const struct who_context *context, int64_t now_us,
+static void begin_fault(struct nemesis *self, const struct scheduled_fault *fault,
+                        const struct selector_context *context, int64_t now_us,
                         struct command_batch *out) {
     /* Faults that last can pile up over many schedules. */
-    if (self->overlap.count == SCHEDULE_CAPACITY)
+    if (self->active.count == SCHEDULE_CAPACITY)
         return;
 
     /* Nothing tells when a wiped node is safe again, so a run has only one. */
-    if (fault->form->family == FAMILY_WIPE && self->has_wiped)
+    if (fault->definition->family == FAMILY_WIPE && self->has_wiped)
         return;
-    self->has_wiped |= fault->form->family == FAMILY_WIPE;
-    self->is_slow |= fault->form->family == FAMILY_LATENCY;
+    self->has_wiped |= fault->definition->family == FAMILY_WIPE;
+    self->is_slow |= fault->definition->family == FAMILY_LATENCY;
 
     const struct node_set target = target_of(self, fault, context);
     const struct short_text names = short_set(target);
-    const struct form_words words = {
+    const struct fault_params params = {
         .target = set_is_empty(target) ? NULL : names.data,
         .message =
-            fault->form->family == FAMILY_TELL ? self->options->messages[fault->message] : "",
+            fault->definition->family == FAMILY_TELL ? self->options->messages[fault->message] : "",
     };
     struct text statements = text_local(2 * NOTE_BYTES);
-    fault_add_beginning(fault, words, &self->elect.timers, "\n", &statements);
+    fault_format_injection(fault, params, &self->elect.timers, "\n", &statements);
 
-    struct fault_in_force *in_force =
-        overlap_begin(&self->overlap, fault, target, statements.data, context, out);
-    if (in_force != NULL && fault->outlasts == 0 && !fault->is_lasting)
-        in_force->end_us = draw_end_us(self, fault, now_us + 1);
+    struct active_fault *active =
+        active_faults_add(&self->active, fault, target, statements.data, context, out);
+    if (active != NULL && fault->outlasted_stages == 0 && !fault->is_permanent)
+        active->end_us = draw_end_us(self, fault, now_us + 1);
 }
 
 /* Begins the faults of the next turn.  A paused node takes no request, so those come first. */
-static void strike(struct aim *self, int64_t now_us, struct command_batch *out) {
+static void inject_stage(struct nemesis *self, int64_t now_us, struct command_batch *out) {
     uint8_t actor = self->actor != NODE_NONE ? self->actor : state_leader(self->state, now_us);
     if (actor == NODE_NONE)
         actor = draw_node(self, set_all(self->elect.nodes));
 
-    const struct who_context context = context_of(self, actor, now_us);
-    const struct aimed_fault *faults = self->schedule.fault;
-    int end = self->next;
+    const struct selector_context context = context_of(self, actor, now_us);
+    const struct scheduled_fault *faults = self->schedule.fault;
+    int end = self->next_fault;
     while (end < self->schedule.count &&
-           (end == self->next || faults[end].moment == MOMENT_TOGETHER))
+           (end == self->next_fault || faults[end].trigger == TRIGGER_WITH_PREVIOUS))
         end++;
 
-    count_turn(self, now_us, false);
-    for (int i = self->next; i < end; i++) {
-        if (faults[i].form->repair[0] == '\0')
+    age_faults(self, now_us, false);
+    for (int i = self->next_fault; i < end; i++) {
+        if (faults[i].definition->repair[0] == '\0')
             begin_fault(self, &faults[i], &context, now_us, out);
     }
-    for (int i = self->next; i < end; i++) {
-        if (faults[i].form->repair[0] != '\0')
+    for (int i = self->next_fault; i < end; i++) {
+        if (faults[i].definition->repair[0] != '\0')
             begin_fault(self, &faults[i], &context, now_us, out);
     }
 
-    for (int i = self->next; i < end; i++)
-        self->quiet_us = time_max(self->quiet_us, now_us + tenths_us(self, faults[i].quiet_tenths));
+    for (int i = self->next_fault; i < end; i++)
+        self->quiet_until_us =
+            time_max(self->quiet_until_us, now_us + tenths_us(self, faults[i].quiet_tenths));
 
-    self->next = end;
-    await_turn(self, now_us);
+    self->next_fault = end;
+    await_stage(self, now_us);
 }
 
 /* ---- a whole run ---- */
 
-static void end_faults(struct aim *self, int64_t calm_us) {
+static void end_faults(struct nemesis *self, int64_t faults_end_us) {
     const struct schedule *last = &self->schedule;
-    const bool has_turns = last->count > 0 && last->fault[0].moment != MOMENT_SETTLED &&
-                           !last->fault[last->count - 1].is_lasting;
+    const bool has_stages = last->count > 0 && last->fault[0].trigger != TRIGGER_STABLE &&
+                            !last->fault[last->count - 1].is_permanent;
 
-    self->calm_us = calm_us;
-    self->end_us = calm_us + tenths_us(self, has_turns ? TURNS_TAIL_TENTHS : EPISODES_TAIL_TENTHS);
+    self->faults_end_us = faults_end_us;
+    self->end_us =
+        faults_end_us + tenths_us(self, has_stages ? STAGES_TAIL_TENTHS : EPISODES_TAIL_TENTHS);
 
     if (self->plan->programs != NULL)
         return;
 
     /* The built-in election owes a leader that lasts; where links stay cut, beyond the deadline. */
     self->end_us += 2 * self->elect.timers.lease_us;
-    if (self->leaves_faults && cuts_any(&self->overlap.cuts))
+    if (self->has_permanent_faults && cuts_any(&self->active.cuts))
         self->end_us += plan_recovery_us(self->plan);
 }
 
 /* Begins what shrinking has left of the next schedule.  The first gets the plain seed, which
  * chooses its kind. */
-static void begin_schedule(struct aim *self, int64_t now_us) {
+static void begin_schedule(struct nemesis *self, int64_t now_us) {
     const int index = self->schedules_begun++;
     uint64_t seed = self->plan->seed + (uint64_t)index, dropped = 0;
-    self->menu.is_sequel = index > 0;
-    self->schedule = schedule_draw(&self->menu, index == 0 ? seed : rng_splitmix64(&seed));
+    self->generator.is_continuation = index > 0;
+    self->schedule = schedule_generate(&self->generator, index == 0 ? seed : rng_splitmix64(&seed));
 
-    for (int i = 0; i < self->schedule.count && self->reached < ITEMS_MAX; i++)
-        dropped |= (uint64_t)items_have(self->plan->part.dropped, self->reached++) << i;
+    for (int i = 0; i < self->schedule.count && self->reached_faults < ITEMS_MAX; i++)
+        dropped |= (uint64_t)item_set_has(self->plan->subset.dropped, self->reached_faults++) << i;
     schedule_drop(&self->schedule, dropped);
 
-    self->next = 0;
-    await_turn(self, now_us);
+    self->next_fault = 0;
+    await_stage(self, now_us);
     if (self->schedule.count == 0)
-        self->strike_us = now_us + 1; /* with nothing, so that the run goes on */
+        self->inject_us = now_us + 1; /* with nothing, so that the run goes on */
 }
 
-void aim_begin(struct aim *self, const struct fault_plan *plan, const struct state *state) {
-    const struct plan_options *options = plan->aimed;
+void nemesis_init(struct nemesis *self, const struct fault_plan *plan, const struct state *state) {
+    const struct plan_options *options = plan->options;
     const struct trace_header header = plan_header(plan, "");
     memset(self, 0, sizeof *self);
     self->options = options;
     self->state = state;
     self->plan = plan;
-    self->moments.has_stored = options->profile.stores;
+    self->triggers.has_stored = options->profile.uses_storage;
     self->elect = header.elect;
     if (plan->programs != NULL)
         self->elect.timers.vote_timeout_us = options->profile.failover_us;
-    self->menu = draw_menu_of_simulation(&header, &options->profile, options->message_count);
-    self->menu.leaves_faults = plan->leaves_faults;
-    self->leaves_faults = self->menu.is_mild;
-    self->commands_left = FAULTS_MAX - PLAN_CURES_MAX;
-    cuts_init(&self->overlap.cuts, self->elect.nodes);
+    self->generator =
+        schedule_generator_for_simulation(&header, &options->profile, options->message_count);
+    self->generator.has_permanent_faults = plan->has_permanent_faults;
+    self->has_permanent_faults = self->generator.is_mild;
+    self->commands_left = FAULTS_MAX - PLAN_FINAL_REPAIRS_MAX;
+    cuts_init(&self->active.cuts, self->elect.nodes);
 
-    self->calm_us = TIME_NEVER;
+    self->faults_end_us = TIME_NEVER;
     self->end_us = TIME_NEVER;
-    self->look_us = TIME_NEVER;
+    self->poll_us = TIME_NEVER;
     for (int node = 0; node < NODES_MAX; node++)
         self->revive_us[node] = TIME_NEVER;
 
     self->schedule_count = plan_count_schedules(plan);
 
-    uint64_t seed = ~plan->seed - plan->part.variation; /* the run uses the plain seed */
+    uint64_t seed = ~plan->seed - plan->subset.variation; /* the run uses the plain seed */
     rng_init(&self->rng, rng_splitmix64(&seed));
     begin_schedule(self, 0);
 }
 
-void aim_event(struct aim *self, const struct event *event) {
-    if (moments_event(&self->moments, self->state, event))
-        self->look_us = time_min(self->look_us, event->t_us + 1);
+void nemesis_on_event(struct nemesis *self, const struct event *event) {
+    if (triggers_on_event(&self->triggers, self->state, event))
+        self->poll_us = time_min(self->poll_us, event->t_us + 1);
 
-    if (event->kind == EVENT_STOP && set_has(self->overlap.dying, event->node)) {
+    if (event->kind == EVENT_STOP && set_has(self->active.crash_pending, event->node)) {
         const int64_t within_us = REVIVE_WITHIN_HOPS * self->elect.timers.hop_us;
         self->revive_us[event->node] = event->t_us + 1 + draw_below_us(self, within_us);
     }
 }
 
 /* Returns when the next fault ends, or a node that died in an answer comes back. */
-static int64_t next_repair_us(const struct aim *self) {
+static int64_t next_repair_us(const struct nemesis *self) {
     int64_t next_us = TIME_NEVER;
-    for (int i = 0; i < self->overlap.count; i++)
-        next_us = time_min(next_us, self->overlap.fault[i].end_us);
+    for (int i = 0; i < self->active.count; i++)
+        next_us = time_min(next_us, self->active.fault[i].end_us);
     for (int node = 0; node < self->elect.nodes; node++)
         next_us = time_min(next_us, self->revive_us[node]);
     return next_us;
 }
 
-int64_t aim_next_us(const struct aim *self) {
-    if (self->calm_us != TIME_NEVER)
+int64_t nemesis_next_us(const struct nemesis *self) {
+    if (self->faults_end_us != TIME_NEVER)
         return TIME_NEVER;
 
-    int64_t next_us = time_min(time_min(self->look_us, self->strike_us), next_repair_us(self));
+    int64_t next_us = time_min(time_min(self->poll_us, self->inject_us), next_repair_us(self));
     if (self->options->faults_us > 0)
         next_us = time_min(next_us, self->options->faults_us);
     return next_us;
 }
 
 /* A death in an answer is over once it has come. */
-static void end_deaths(struct aim *self, int64_t now_us) {
+static void end_mid_response_crashes(struct nemesis *self, int64_t now_us) {
     for (uint8_t node = 0; node < self->elect.nodes; node++) {
         if (self->revive_us[node] > now_us)
             continue;
 
         self->revive_us[node] = TIME_NEVER;
-        for (int i = 0; i < self->overlap.count; i++)
-            self->overlap.fault[i].dying = set_without(self->overlap.fault[i].dying, node);
+        for (int i = 0; i < self->active.count; i++)
+            self->active.fault[i].crash_pending =
+                set_without(self->active.fault[i].crash_pending, node);
     }
 }
 
 /* Begins the next schedule, or ends the faults if there is none. */
-static void go_on(struct aim *self, int64_t now_us) {
+static void advance_schedule(struct nemesis *self, int64_t now_us) {
     if (self->schedules_begun >= self->schedule_count) {
-        self->leaves_faults |= self->menu.leaves_faults;
+        self->has_permanent_faults |= self->generator.has_permanent_faults;
         end_faults(self, now_us + 1);
         return;
     }
@@ -394,32 +405,32 @@ static void go_on(struct aim *self, int64_t now_us) {
     begin_schedule(self, now_us);
 }
 
-void aim_act(struct aim *self, int64_t now_us, struct command_batch *out) {
+void nemesis_invoke(struct nemesis *self, int64_t now_us, struct command_batch *out) {
     out->count = 0;
     if (self->options->faults_us > 0 && now_us >= self->options->faults_us) {
         end_faults(self, now_us);
         return;
     }
 
-    if (now_us >= self->look_us)
-        look(self, now_us);
-    if (now_us >= self->strike_us)
-        wait_longer(self, now_us);
-    if (now_us < self->strike_us && now_us < next_repair_us(self))
+    if (now_us >= self->poll_us)
+        poll_trigger(self, now_us);
+    if (now_us >= self->inject_us)
+        extend_wait(self, now_us);
+    if (now_us < self->inject_us && now_us < next_repair_us(self))
         return;
 
-    if (now_us >= self->strike_us)
-        strike(self, now_us, out);
-    end_deaths(self, now_us);
-    const struct who_context context = context_of(self, 0, now_us);
-    overlap_repair(&self->overlap, now_us, &context, out);
+    if (now_us >= self->inject_us)
+        inject_stage(self, now_us, out);
+    end_mid_response_crashes(self, now_us);
+    const struct selector_context context = context_of(self, 0, now_us);
+    active_faults_repair(&self->active, now_us, &context, out);
 
     /* If the plan is full, its cures end all that is in force. */
     self->commands_left -= out->count;
     if (self->commands_left < 0 || out->count > (int)COUNT_OF(out->command)) {
         out->count = 0;
         end_faults(self, now_us);
-    } else if (self->strike_us == TIME_NEVER && next_repair_us(self) == TIME_NEVER) {
-        go_on(self, now_us);
+    } else if (self->inject_us == TIME_NEVER && next_repair_us(self) == TIME_NEVER) {
+        advance_schedule(self, now_us);
     }
 }

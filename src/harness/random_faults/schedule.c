@@ -15,9 +15,9 @@ static int64_t slack_us(const struct timers *timers) {
     return time_max(timeout_us / 2 - timers->hop_us - 1, 0);
 }
 
-void fault_add_beginning(const struct aimed_fault *self, struct form_words words,
-                         const struct timers *timers, const char *separator, struct text *out) {
-#define X(symbol, words, ...) words,
+void fault_format_injection(const struct scheduled_fault *self, struct fault_params params,
+                            const struct timers *timers, const char *separator, struct text *out) {
+#define X(symbol, params, ...) params,
     static const char *const targets[TARGET_COUNT] = { FAULT_TARGETS(X) };
 #undef X
     const struct short_text step =
@@ -27,39 +27,39 @@ void fault_add_beginning(const struct aimed_fault *self, struct form_words words
     const struct short_text latency =
         short_duration(timers->vote_timeout_us * self->round_trip_percent / 100 / 2);
 
-    if (words.target == NULL)
-        words.target = targets[self->target];
-    words.from = node_name(self->link[0]);
-    words.to = node_name(self->link[1]);
-    words.step = step.data;
-    words.drift = drift.data;
-    words.slack = slack.data;
-    words.latency = latency.data;
-    ENSURE(form_words_fill(&words, self->form->begin, separator, out));
+    if (params.target == NULL)
+        params.target = targets[self->target];
+    params.from = node_name(self->link[0]);
+    params.to = node_name(self->link[1]);
+    params.step = step.data;
+    params.drift = drift.data;
+    params.slack = slack.data;
+    params.latency = latency.data;
+    ENSURE(fault_params_expand(&params, self->definition->inject, separator, out));
 }
 
-enum fault_victim fault_victim(const struct aimed_fault *self) {
-#define X(symbol, words, victim, weight) victim,
-    static const enum fault_victim victims[TARGET_COUNT] = { FAULT_TARGETS(X) };
+enum fault_target_class fault_target_class(const struct scheduled_fault *self) {
+#define X(symbol, params, victim, weight) victim,
+    static const enum fault_target_class classes[TARGET_COUNT] = { FAULT_TARGETS(X) };
 #undef X
-    return victims[self->target];
+    return classes[self->target];
 }
 
 /* ---- parts ---- */
 
-struct schedule schedule_part(const struct schedule *self, unsigned part) {
+struct schedule schedule_select(const struct schedule *self, unsigned mask) {
     struct schedule kept = { .count = 0 };
-    enum fault_moment most_distant = MOMENT_SETTLED; /* since the last fault that was kept */
+    enum fault_trigger most_distant = TRIGGER_STABLE; /* since the last fault that was kept */
 
     for (int i = 0; i < self->count; i++) {
-        if (self->fault[i].moment < most_distant)
-            most_distant = self->fault[i].moment;
-        if ((part >> i & 1) == 0)
+        if (self->fault[i].trigger < most_distant)
+            most_distant = self->fault[i].trigger;
+        if ((mask >> i & 1) == 0)
             continue;
 
         kept.fault[kept.count] = self->fault[i];
-        kept.fault[kept.count++].moment = most_distant;
-        most_distant = MOMENT_TOGETHER;
+        kept.fault[kept.count++].trigger = most_distant;
+        most_distant = TRIGGER_WITH_PREVIOUS;
     }
 
     return kept;
@@ -68,11 +68,11 @@ struct schedule schedule_part(const struct schedule *self, unsigned part) {
 void schedule_drop(struct schedule *self, uint64_t dropped) {
     int kept = 0;
     for (int i = 0; i < self->count; i++) {
-        struct aimed_fault *fault = &self->fault[i];
+        struct scheduled_fault *fault = &self->fault[i];
         if ((dropped >> i & 1) == 0) {
             self->fault[kept++] = *fault;
-        } else if (i + 1 < self->count && fault[1].moment == MOMENT_TOGETHER) {
-            fault[1].moment = fault->moment;
+        } else if (i + 1 < self->count && fault[1].trigger == TRIGGER_WITH_PREVIOUS) {
+            fault[1].trigger = fault->trigger;
             fault[1].delay_tenths = fault->delay_tenths;
             fault[1].delay_hops = fault->delay_hops;
             fault[1].skips = fault->skips;
@@ -85,9 +85,9 @@ void schedule_drop(struct schedule *self, uint64_t dropped) {
 unsigned schedule_last_episode(const struct schedule *self) {
     int first = 0;
     for (int i = 0; i < self->count; i++) {
-        if (self->fault[i].moment == MOMENT_SETTLED)
+        if (self->fault[i].trigger == TRIGGER_STABLE)
             first = i;
     }
 
-    return schedule_first(self->count) & ~schedule_first(first);
+    return schedule_prefix_mask(self->count) & ~schedule_prefix_mask(first);
 }

@@ -21,25 +21,30 @@
 #include "core/scenario/faults.h"
 
 /* Whom a fault strikes, as far as that decides which faults may overlap. */
-enum fault_victim { VICTIM_LEADER, VICTIM_OTHER, VICTIM_MOST, VICTIM_STORE };
+enum fault_target_class {
+    TARGET_CLASS_LEADER,
+    TARGET_CLASS_OTHER,
+    TARGET_CLASS_MOST,
+    TARGET_CLASS_STORE
+};
 
 /* Symbol, its words in a scenario, its victim, and its weight in an episode.  The last two have
  * no words, and are known only in a turn: the node whose step it has waited for, and the other
  * nodes that no fault has set aside. */
 #define FAULT_TARGETS(X)                                                                           \
-    X(LEADER, "leader", VICTIM_LEADER, 8)                                                          \
-    X(MINORITY, "minority", VICTIM_LEADER, 2)                                                      \
-    X(NEXT, "next", VICTIM_OTHER, 2)                                                               \
-    X(OTHERS, "others", VICTIM_MOST, 1)                                                            \
-    X(ALL, "all", VICTIM_MOST, 1)                                                                  \
-    X(STORE, "store", VICTIM_STORE, 8)                                                             \
-    X(STORE_LEADER, "store leader", VICTIM_STORE, 8)                                               \
-    X(WITNESS, "witness", VICTIM_OTHER, 2)                                                         \
-    X(MONITOR, "monitor", VICTIM_OTHER, 2)                                                         \
-    X(ARBITER, "arbiter", VICTIM_OTHER, 2)                                                         \
-    X(PROXY, "proxy", VICTIM_OTHER, 2)                                                             \
-    X(ACTOR, "", VICTIM_OTHER, 0)                                                                  \
-    X(VOTERS, "", VICTIM_MOST, 0)
+    X(LEADER, "leader", TARGET_CLASS_LEADER, 8)                                                    \
+    X(MINORITY, "minority", TARGET_CLASS_LEADER, 2)                                                \
+    X(NEXT, "next", TARGET_CLASS_OTHER, 2)                                                         \
+    X(OTHERS, "others", TARGET_CLASS_MOST, 1)                                                      \
+    X(ALL, "all", TARGET_CLASS_MOST, 1)                                                            \
+    X(STORE, "store", TARGET_CLASS_STORE, 8)                                                       \
+    X(STORE_LEADER, "store leader", TARGET_CLASS_STORE, 8)                                         \
+    X(WITNESS, "witness", TARGET_CLASS_OTHER, 2)                                                   \
+    X(MONITOR, "monitor", TARGET_CLASS_OTHER, 2)                                                   \
+    X(ARBITER, "arbiter", TARGET_CLASS_OTHER, 2)                                                   \
+    X(PROXY, "proxy", TARGET_CLASS_OTHER, 2)                                                       \
+    X(ACTOR, "", TARGET_CLASS_OTHER, 0)                                                            \
+    X(VOTERS, "", TARGET_CLASS_MOST, 0)
 
 enum fault_target {
 #define X(symbol, ...) TARGET_##symbol,
@@ -51,7 +56,7 @@ enum fault_target {
 /* The steps that a turn can wait for, those of an election first.  They are told by roles, timers
  * and the number of messages, never by their names.  Symbol, what they are, and weight in the first
  * turn, after one in an election, and after one at a leader. */
-#define STEP_MOMENTS(X)                                                                            \
+#define STEP_TRIGGERS(X)                                                                           \
     X(TIMEOUT, "timeouts", 12, 2, 4)                                                               \
     X(REQUEST, "requests for votes", 66, 12, 32)                                                   \
     X(VOTE, "votes", 8, 6, 3)                                                                      \
@@ -61,16 +66,16 @@ enum fault_target {
 
 /* When a fault strikes.  Those of episodes come first, from the most distant to the closest to the
  * fault before it. */
-enum fault_moment {
-    MOMENT_SETTLED,  /* it begins an episode */
-    MOMENT_RETURN,   /* just after that fault was repaired */
-    MOMENT_TAKEOVER, /* while that lasts, as soon as another node leads */
-    MOMENT_FAILOVER, /* while that lasts, within the time of a failover */
-    MOMENT_TOGETHER, /* at the same time */
-#define X(symbol, ...) MOMENT_##symbol,
-    STEP_MOMENTS(X)
+enum fault_trigger {
+    TRIGGER_STABLE,        /* it begins an episode */
+    TRIGGER_AFTER_REPAIR,  /* just after that fault was repaired */
+    TRIGGER_TAKEOVER,      /* while that lasts, as soon as another node leads */
+    TRIGGER_FAILOVER,      /* while that lasts, within the time of a failover */
+    TRIGGER_WITH_PREVIOUS, /* at the same time */
+#define X(symbol, ...) TRIGGER_##symbol,
+    STEP_TRIGGERS(X)
 #undef X
-    MOMENT_COUNT
+    TRIGGER_COUNT
 };
 
 enum {
@@ -80,11 +85,11 @@ enum {
     OUTLASTS_ALL = UINT8_MAX,
 };
 
-struct aimed_fault {
-    const struct fault_form *form;
+struct scheduled_fault {
+    const struct fault_template *definition;
     enum fault_target target;
     uint8_t link[2]; /* two different nodes */
-    enum fault_moment moment;
+    enum fault_trigger trigger;
     int delay_tenths;  /* after that moment; for a step, how long it is waited for at most */
     int length_tenths; /* two faults that overlap end together, after the length of the second */
 
@@ -92,36 +97,36 @@ struct aimed_fault {
     uint8_t skips;              /* so many steps of its kind pass before it strikes */
     uint8_t delay_hops;         /* after that step; with 1, the step's messages arrive first */
     uint8_t quiet_tenths;       /* no turn follows sooner, so that it can take its course */
-    uint8_t outlasts;           /* its length counts from so many turns later */
+    uint8_t outlasted_stages;   /* its length counts from so many turns later */
     uint8_t length_hops;        /* is added to its length */
-    bool is_lasting;            /* it is never repaired */
+    bool is_permanent;          /* it is never repaired */
     uint8_t round_trip_percent; /* of P, which a slow network adds */
     uint16_t message;           /* the index of the one of --tell */
 };
 
 struct schedule {
     int count;
-    struct aimed_fault fault[SCHEDULE_CAPACITY];
+    struct scheduled_fault fault[SCHEDULE_CAPACITY];
 };
 
-/* Adds the statements that begin a fault, with `separator` between them.  `words` gives the
+/* Adds the statements that begin a fault, with `separator` between them.  `params` gives the
  * message, and may give other words for the target; the rest follows from the fault and the timers.
  */
-void fault_add_beginning(const struct aimed_fault *self, struct form_words words,
-                         const struct timers *timers, const char *separator, struct text *out);
+void fault_format_injection(const struct scheduled_fault *self, struct fault_params params,
+                            const struct timers *timers, const char *separator, struct text *out);
 
 /* Does it strike while the fault before it lasts? */
-static inline bool fault_overlaps(const struct aimed_fault *self) {
-    return self->moment >= MOMENT_TAKEOVER;
+static inline bool fault_overlaps(const struct scheduled_fault *self) {
+    return self->trigger >= TRIGGER_TAKEOVER;
 }
-enum fault_victim fault_victim(const struct aimed_fault *self);
+enum fault_target_class fault_target_class(const struct scheduled_fault *self);
 
 /* A part of a schedule has a bit for each fault that it keeps.  Returns the first `count`. */
-static inline unsigned schedule_first(int count) {
+static inline unsigned schedule_prefix_mask(int count) {
     return (1u << count) - 1;
 }
 /* Returns the schedule with only this part.  No two faults come closer than they were. */
-struct schedule schedule_part(const struct schedule *self, unsigned part);
+struct schedule schedule_select(const struct schedule *self, unsigned mask);
 /* Removes the faults that have a bit in `dropped`.  A turn that has any left keeps its moment. */
 void schedule_drop(struct schedule *self, uint64_t dropped);
 /* Returns the part that is the last episode. */

@@ -34,21 +34,21 @@
 #define VERB_BOOTSTRAP "bootstrap"
 
 enum {
-    FAULTS_LEAST = 3,
+    FAULTS_MIN = 3,
     EPISODE_FAULTS_MAX = 3,
-    BRIEF_MOST_TENTHS = 7,
-    LONG_LEAST_TENTHS = 15,
-    LONG_MOST_TENTHS = 25,
+    BRIEF_MAX_TENTHS = 7,
+    LONG_MIN_TENTHS = 15,
+    LONG_MAX_TENTHS = 25,
     DRAWS_MAX = 400,     /* for one fault; the second half is from all families */
     EPISODES_EVERY = 16, /* of so many seeds of a program, one has episodes */
     OUTAGES_EVERY = 47,
-    OUTAGE_LEAST_TENTHS = 100,
-    OUTAGE_MOST_TENTHS = 500,
+    OUTAGE_MIN_TENTHS = 100,
+    OUTAGE_MAX_TENTHS = 500,
     STABILITY_EVERY = 3,
     SLOW_ELECTIONS_EVERY = 5,
     SLOW_FAILOVERS = 2,
-    SLOW_RETURNS_EVERY = 7,
-    SLOW_TURNS_EVERY = 13,
+    SLOW_FLAPPING_EVERY = 7,
+    SLOW_STAGES_EVERY = 13,
     SCATTERED_EVERY = 2, /* of the built-in election */
     SCATTERED_FAULTS = 8,
     RECOVERY_TENTHS = 35,
@@ -79,129 +79,139 @@ static unsigned targets_of_run(const struct trace_header *header) {
 }
 
 /* Has the run the nodes that the form's own words name, and does anything pass between them? */
-static bool suits_unaimed(const struct fault_form *form, const struct trace_header *header) {
+static bool untargeted_fault_applies(const struct fault_template *definition,
+                                     const struct trace_header *header) {
     const int store_nodes = system_setup(header)->store_nodes;
-    if (form_has(form, TRAIT_REPLICAS))
+    if (fault_template_has(definition, TRAIT_REPLICATED_STORE))
         return store_nodes > 1;
-    if (form->peers_min > 0)
-        return store_nodes == 0 && count_members(header) >= form->peers_min;
+    if (definition->min_peers > 0)
+        return store_nodes == 0 && count_members(header) >= definition->min_peers;
     return store_nodes != 1;
 }
 
-static unsigned targets_of_form(const struct fault_form *form, const struct trace_header *header) {
-    const bool is_of_disk = form->family == FAMILY_DISK || form->family == FAMILY_WIPE;
-    if (form->like != NULL || form_has(form, TRAIT_NOT_DRAWN) ||
-        !fault_form_suits(form, header->subject))
+static unsigned targets_of_template(const struct fault_template *definition,
+                                    const struct trace_header *header) {
+    const bool is_of_disk = definition->family == FAMILY_DISK || definition->family == FAMILY_WIPE;
+    if (definition->based_on != NULL || fault_template_has(definition, TRAIT_NOT_RANDOM) ||
+        !fault_template_applies_to(definition, header->subject))
         return 0;
-    if (form_has(form, TRAIT_UNAIMED))
-        return suits_unaimed(form, header) ? TARGET(LEADER) : 0;
+    if (fault_template_has(definition, TRAIT_FIXED_TARGET))
+        return untargeted_fault_applies(definition, header) ? TARGET(LEADER) : 0;
 
     /* A service keeps its lock on the disk of the store, and only that has a manager or server. */
-    const bool is_of_component = form->family == FAMILY_MANAGER || form->family == FAMILY_SERVER;
+    const bool is_of_component =
+        definition->family == FAMILY_MANAGER || definition->family == FAMILY_SERVER;
     if ((is_of_disk || is_of_component) && system_setup(header)->store_nodes > 0)
         return system_setup(header)->store_nodes > 1 ? TARGET(STORE_LEADER) : TARGET(STORE);
-    if (form_has(form, TRAIT_DAMAGES))
+    if (fault_template_has(definition, TRAIT_DAMAGES))
         return count_members(header) >= 3 ? TARGET(LEADER) | TARGET(NEXT) : 0;
 
-    return targets_of_run(header) & ~(form_has(form, TRAIT_NOT_ALL) ? TARGET(ALL) : 0);
+    return targets_of_run(header) &
+           ~(fault_template_has(definition, TRAIT_NOT_ALL) ? TARGET(ALL) : 0);
 }
 
-struct draw_menu draw_menu_of(const struct trace_header *header) {
-    struct draw_menu menu = {
+struct schedule_generator schedule_generator_for(const struct trace_header *header) {
+    struct schedule_generator generator = {
         .subject = header->subject,
         .nodes = header->elect.nodes,
-        .spares_majority = header->subject != &subject_service &&
-                           action_is_listed(system_setup(header)->actions, VERB_BOOTSTRAP),
+        .preserves_majority = header->subject != &subject_service &&
+                              action_is_listed(system_setup(header)->actions, VERB_BOOTSTRAP),
         .can_fail_over = header->elect.nodes >= 3 && count_members(header) >= 2,
     };
 
-    const struct fault_form *form;
-    for (int i = 0; (form = fault_form_at(header->subject, i)) != NULL; i++) {
-        const unsigned targets = targets_of_form(form, header);
+    const struct fault_template *definition;
+    for (int i = 0; (definition = fault_template_at(header->subject, i)) != NULL; i++) {
+        const unsigned targets = targets_of_template(definition, header);
         if (targets == 0)
             continue;
 
-        ENSURE(menu.count < DRAWN_FORMS_MAX);
-        menu.form[menu.count] = form;
-        menu.targets[menu.count++] = (uint16_t)targets;
+        ENSURE(generator.count < GENERATOR_TEMPLATES_MAX);
+        generator.templates[generator.count] = definition;
+        generator.targets[generator.count++] = (uint16_t)targets;
     }
 
-    return menu;
+    return generator;
 }
 
 /* Returns a bit for each target that the form can have. */
-static unsigned targets_on_menu(const struct draw_menu *menu, const struct fault_form *form) {
-    for (int i = 0; i < menu->count; i++) {
-        if (menu->form[i] == form)
-            return menu->targets[i];
+static unsigned allowed_targets(const struct schedule_generator *generator,
+                                const struct fault_template *definition) {
+    for (int i = 0; i < generator->count; i++) {
+        if (generator->templates[i] == definition)
+            return generator->targets[i];
     }
 
     return 0;
 }
 
 /* Are the nodes meant to survive this? */
-static bool is_survivable(const struct draw_menu *menu, const struct fault_form *form) {
-    if (menu->is_mild && !form_has(form, TRAIT_MILD))
+static bool is_survivable(const struct schedule_generator *generator,
+                          const struct fault_template *definition) {
+    if (generator->is_mild && !fault_template_has(definition, TRAIT_MILD))
         return false;
-    return (waiver_faults_of_statements(form->begin) & menu->spared) == 0;
+    return (waiver_faults_of_statements(definition->inject) & generator->exempt_faults) == 0;
 }
 
-struct draw_menu draw_menu_of_simulation(const struct trace_header *header,
-                                         const struct program_profile *profile, int message_count) {
-    struct draw_menu menu = draw_menu_of(header);
-    menu.has_turns = true;
-    menu.tests_stability = header->programs.stable && menu.nodes > 2;
-    menu.is_mild = header->subject->has_known_rules && header->elect.policy == QUORUM_NONE;
-    menu.message_count = (uint16_t)message_count;
-    menu.election_steps = profile->election_steps;
-    menu.spared = survival_spared(profile->survives) | (profile->stores ? 0 : SURVIVES(SLOW_DISK));
+struct schedule_generator schedule_generator_for_simulation(const struct trace_header *header,
+                                                            const struct program_profile *profile,
+                                                            int message_count) {
+    struct schedule_generator generator = schedule_generator_for(header);
+    generator.has_stages = true;
+    generator.tests_stability = header->programs.stable && generator.nodes > 2;
+    generator.is_mild = header->subject->has_known_rules && header->elect.policy == QUORUM_NONE;
+    generator.message_count = (uint16_t)message_count;
+    generator.election_steps = profile->election_steps;
+    generator.exempt_faults = fault_tolerance_exemptions(profile->survives) |
+                              (profile->uses_storage ? 0 : SURVIVES(SLOW_DISK));
 
-    for (int i = 0; i < menu.count; i++) {
-        const struct fault_form *form = menu.form[i];
-        if (!is_survivable(&menu, form) || (form->family == FAMILY_TELL && message_count == 0))
-            menu.targets[i] = 0;
+    for (int i = 0; i < generator.count; i++) {
+        const struct fault_template *definition = generator.templates[i];
+        if (!is_survivable(&generator, definition) ||
+            (definition->family == FAMILY_TELL && message_count == 0))
+            generator.targets[i] = 0;
     }
 
-    return menu;
+    return generator;
 }
 
 /* ---- what may follow what ---- */
 
 /* Will the second fault find its target, while the first one lasts? */
-static bool may_overlap(const struct draw_menu *menu, const struct aimed_fault *first,
-                        const struct aimed_fault *second) {
-    const bool first_has_leader = fault_victim(first) == VICTIM_LEADER;
-    if (fault_overlaps(first) || fault_victim(first) == VICTIM_MOST)
+static bool may_overlap(const struct schedule_generator *generator,
+                        const struct scheduled_fault *first, const struct scheduled_fault *second) {
+    const bool first_targets_leader = fault_target_class(first) == TARGET_CLASS_LEADER;
+    if (fault_overlaps(first) || fault_target_class(first) == TARGET_CLASS_MOST)
         return false;
 
-    if (second->moment == MOMENT_TAKEOVER)
-        return menu->can_fail_over && first_has_leader && form_has(first->form, TRAIT_DEPOSES) &&
+    if (second->trigger == TRIGGER_TAKEOVER)
+        return generator->can_fail_over && first_targets_leader &&
+               fault_template_has(first->definition, TRAIT_DEPOSES) &&
                second->target == TARGET_LEADER;
-    if (second->moment == MOMENT_FAILOVER && !first_has_leader)
+    if (second->trigger == TRIGGER_FAILOVER && !first_targets_leader)
         return false;
-    return fault_victim(first) != fault_victim(second);
+    return fault_target_class(first) != fault_target_class(second);
 }
 
-static bool may_follow(const struct draw_menu *menu, const struct schedule *schedule,
-                       const struct aimed_fault *fault) {
-    if (menu->spares_majority && fault_victim(fault) == VICTIM_MOST)
+static bool may_follow(const struct schedule_generator *generator, const struct schedule *schedule,
+                       const struct scheduled_fault *fault) {
+    if (generator->preserves_majority && fault_target_class(fault) == TARGET_CLASS_MOST)
         return false;
-    if (fault->moment == MOMENT_SETTLED)
+    if (fault->trigger == TRIGGER_STABLE)
         return true;
 
-    const struct aimed_fault *last = &schedule->fault[schedule->count - 1];
-    if (menu->spares_majority ||
-        ((last->form->traits | fault->form->traits) & TRAIT_DAMAGES) != 0 ||
+    const struct scheduled_fault *last = &schedule->fault[schedule->count - 1];
+    if (generator->preserves_majority ||
+        ((last->definition->traits | fault->definition->traits) & TRAIT_DAMAGES) != 0 ||
         __builtin_popcount(schedule_last_episode(schedule)) == EPISODE_FAULTS_MAX)
         return false;
 
-    return !fault_overlaps(fault) || may_overlap(menu, last, fault);
+    return !fault_overlaps(fault) || may_overlap(generator, last, fault);
 }
 
 /* ---- drawing ---- */
 
-static int draw_between(struct rng *rng, int least, int most) {
-    return least + (int)rng_below(rng, (uint32_t)(most - least + 1));
+static int draw_between(struct rng *rng, int min, int max) {
+    return min + (int)rng_below(rng, (uint32_t)(max - min + 1));
 }
 
 /* Returns one of the indexes that have a bit in `allowed`, by their weights; -1 if none has any. */
@@ -221,88 +231,93 @@ static int draw_weighted(struct rng *rng, const uint8_t *weights, int count, uin
 }
 
 /* Returns the index of a form in one of these families, or -1 if the drawn family has none. */
-static int draw_form(struct rng *rng, const struct draw_menu *menu, uint64_t families) {
+static int draw_template(struct rng *rng, const struct schedule_generator *generator,
+                         uint64_t families) {
 #define X(symbol, weight) weight,
     static const uint8_t family_weights[FAMILY_COUNT] = { FAULT_FAMILIES(X) };
 #undef X
     const int family = draw_weighted(rng, family_weights, FAMILY_COUNT, families);
 
-    uint8_t weights[DRAWN_FORMS_MAX] = { 0 };
-    for (int i = 0; i < menu->count; i++)
-        weights[i] = (int)menu->form[i]->family == family && menu->targets[i] != 0;
-    return draw_weighted(rng, weights, menu->count, UINT64_MAX);
+    uint8_t weights[GENERATOR_TEMPLATES_MAX] = { 0 };
+    for (int i = 0; i < generator->count; i++)
+        weights[i] = (int)generator->templates[i]->family == family && generator->targets[i] != 0;
+    return draw_weighted(rng, weights, generator->count, UINT64_MAX);
 }
 
 /* P is the time to replace a leader that is gone.  A partial fault is noticed so much later. */
-static int noticing_tenths(const struct fault_form *form) {
-    return form_has(form, TRAIT_DEPOSES) ? 0 : TENTHS_PER_P;
+static int detection_tenths(const struct fault_template *definition) {
+    return fault_template_has(definition, TRAIT_DEPOSES) ? 0 : TENTHS_PER_P;
 }
 
-static int draw_length_tenths(struct rng *rng, const struct fault_form *form) {
+static int draw_length_tenths(struct rng *rng, const struct fault_template *definition) {
     /* A node that votes with an empty disk before the failover is over may elect anybody. */
-    const bool is_long =
-        form->family == FAMILY_WIPE || (form->repair[0] != '\0' && rng_below(rng, 4) > 0);
+    const bool is_long = definition->family == FAMILY_WIPE ||
+                         (definition->repair[0] != '\0' && rng_below(rng, 4) > 0);
     if (!is_long)
-        return draw_between(rng, 1, BRIEF_MOST_TENTHS);
+        return draw_between(rng, 1, BRIEF_MAX_TENTHS);
 
-    return draw_between(rng, LONG_LEAST_TENTHS, LONG_MOST_TENTHS) + noticing_tenths(form);
+    return draw_between(rng, LONG_MIN_TENTHS, LONG_MAX_TENTHS) + detection_tenths(definition);
 }
 
-static void draw_link(struct rng *rng, const struct draw_menu *menu, struct aimed_fault *fault) {
-    fault->link[0] = (uint8_t)rng_below(rng, menu->nodes);
+static void draw_link(struct rng *rng, const struct schedule_generator *generator,
+                      struct scheduled_fault *fault) {
+    fault->link[0] = (uint8_t)rng_below(rng, generator->nodes);
     fault->link[1] =
-        (uint8_t)((fault->link[0] + draw_between(rng, 1, menu->nodes - 1)) % menu->nodes);
+        (uint8_t)((fault->link[0] + draw_between(rng, 1, generator->nodes - 1)) % generator->nodes);
 }
 
-static struct aimed_fault draw_fault(struct rng *rng, const struct draw_menu *menu, int form) {
+static struct scheduled_fault
+draw_fault(struct rng *rng, const struct schedule_generator *generator, int definition) {
 #define X(symbol, words, victim, weight) weight,
     static const uint8_t target_weights[TARGET_COUNT] = { FAULT_TARGETS(X) };
 #undef X
     /* Most faults that would overlap are refused, so those moments are drawn more often. */
-    static const uint8_t moment_weights[] = { [MOMENT_SETTLED] = 4,
-                                              [MOMENT_RETURN] = 2,
-                                              [MOMENT_TAKEOVER] = 3,
-                                              [MOMENT_FAILOVER] = 4,
-                                              [MOMENT_TOGETHER] = 3 };
-    struct aimed_fault fault = { .form = menu->form[form] };
+    static const uint8_t trigger_weights[] = { [TRIGGER_STABLE] = 4,
+                                               [TRIGGER_AFTER_REPAIR] = 2,
+                                               [TRIGGER_TAKEOVER] = 3,
+                                               [TRIGGER_FAILOVER] = 4,
+                                               [TRIGGER_WITH_PREVIOUS] = 3 };
+    struct scheduled_fault fault = { .definition = generator->templates[definition] };
 
-    fault.target =
-        (enum fault_target)draw_weighted(rng, target_weights, TARGET_COUNT, menu->targets[form]);
-    draw_link(rng, menu, &fault);
+    fault.target = (enum fault_target)draw_weighted(rng, target_weights, TARGET_COUNT,
+                                                    generator->targets[definition]);
+    draw_link(rng, generator, &fault);
 
-    fault.moment =
-        (enum fault_moment)draw_weighted(rng, moment_weights, sizeof moment_weights, UINT64_MAX);
-    fault.delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS);
-    fault.length_tenths = draw_length_tenths(rng, fault.form);
+    fault.trigger =
+        (enum fault_trigger)draw_weighted(rng, trigger_weights, sizeof trigger_weights, UINT64_MAX);
+    fault.delay_tenths = draw_between(rng, 1, BRIEF_MAX_TENTHS);
+    fault.length_tenths = draw_length_tenths(rng, fault.definition);
     return fault;
 }
 
 /* A fault that another overlaps lasts until that one ends.  It gets about that length for itself,
  * so that it stays the same fault when shrinking leaves the other out. */
-static void append(struct schedule *schedule, const struct aimed_fault *fault) {
-    const int lead_tenths[] = { [MOMENT_TAKEOVER] = TENTHS_PER_P,
-                                [MOMENT_FAILOVER] = fault->delay_tenths,
-                                [MOMENT_TOGETHER] = 0 };
-    struct aimed_fault *added = &schedule->fault[schedule->count++];
+static void append(struct schedule *schedule, const struct scheduled_fault *fault) {
+    const int lead_tenths[] = { [TRIGGER_TAKEOVER] = TENTHS_PER_P,
+                                [TRIGGER_FAILOVER] = fault->delay_tenths,
+                                [TRIGGER_WITH_PREVIOUS] = 0 };
+    struct scheduled_fault *added = &schedule->fault[schedule->count++];
 
     *added = *fault;
-    if (fault_overlaps(fault) && added[-1].form->repair[0] != '\0')
-        added[-1].length_tenths = lead_tenths[fault->moment] + fault->length_tenths;
+    if (fault_overlaps(fault) && added[-1].definition->repair[0] != '\0')
+        added[-1].length_tenths = lead_tenths[fault->trigger] + fault->length_tenths;
 }
 
 /* Adds a fault, if possible from these families.  Returns false if none may follow. */
-static bool add_fault(struct schedule *schedule, struct rng *rng, const struct draw_menu *menu,
-                      uint64_t families, bool begins_episode) {
+static bool add_fault(struct schedule *schedule, struct rng *rng,
+                      const struct schedule_generator *generator, uint64_t families,
+                      bool begins_episode) {
     for (int i = 0; i < DRAWS_MAX; i++) {
-        const int form = draw_form(rng, menu, i < DRAWS_MAX / 2 ? families : UINT64_MAX);
-        if (form < 0)
+        const int definition =
+            draw_template(rng, generator, i < DRAWS_MAX / 2 ? families : UINT64_MAX);
+        if (definition < 0)
             continue;
 
-        struct aimed_fault fault = draw_fault(rng, menu, form);
+        struct scheduled_fault fault = draw_fault(rng, generator, definition);
         if (begins_episode)
-            fault.moment = MOMENT_SETTLED;
+            fault.trigger = TRIGGER_STABLE;
 
-        if (may_follow(menu, schedule, &fault)) {
+        if (may_follow(generator, schedule, &fault)) {
             append(schedule, &fault);
             return true;
         }
@@ -315,17 +330,17 @@ static bool add_fault(struct schedule *schedule, struct rng *rng, const struct d
 
 /* Adds the fault of this name as an episode of its own, and as long as any that is drawn.
  * Returns false if it is not on the menu. */
-static bool add_plain_fault(struct schedule *schedule, const struct draw_menu *menu,
+static bool add_plain_fault(struct schedule *schedule, const struct schedule_generator *generator,
                             const char *name, enum fault_target target) {
-    struct aimed_fault fault = { .form = fault_form_named(menu->subject, name),
-                                 .target = target,
-                                 .moment = MOMENT_SETTLED,
-                                 .delay_tenths = TENTHS_PER_P / 2,
-                                 .length_tenths = 1 };
-    if (fault.form->repair[0] != '\0')
-        fault.length_tenths = LONG_MOST_TENTHS + noticing_tenths(fault.form);
-    if ((targets_on_menu(menu, fault.form) >> target & 1) == 0 ||
-        !may_follow(menu, schedule, &fault))
+    struct scheduled_fault fault = { .definition = fault_template_by_name(generator->subject, name),
+                                     .target = target,
+                                     .trigger = TRIGGER_STABLE,
+                                     .delay_tenths = TENTHS_PER_P / 2,
+                                     .length_tenths = 1 };
+    if (fault.definition->repair[0] != '\0')
+        fault.length_tenths = LONG_MAX_TENTHS + detection_tenths(fault.definition);
+    if ((allowed_targets(generator, fault.definition) >> target & 1) == 0 ||
+        !may_follow(generator, schedule, &fault))
         return false;
 
     append(schedule, &fault);
@@ -335,36 +350,37 @@ static bool add_plain_fault(struct schedule *schedule, const struct draw_menu *m
 /* Returns the faults with which a seed opens; none for most.  Each common fault first strikes the
  * leader.  Then it strikes the store, or else a leader that has taken over: many systems break ties
  * by name, so their first leader is a special case. */
-static struct schedule opening_of(const struct draw_menu *menu, uint64_t seed) {
+static struct schedule initial_faults(const struct schedule_generator *generator, uint64_t seed) {
     static const char *const common[] = { "pause", "isolate", "cut-next", "kill" };
     const struct schedule none = { .count = 0 };
     if (seed < 1 || seed > 2 * COUNT_OF(common))
         return none;
 
     const char *name = common[(seed - 1) % COUNT_OF(common)];
-    struct schedule opening = none;
+    struct schedule initial = none;
     if (seed > COUNT_OF(common)) {
-        if (add_plain_fault(&opening, menu, name, TARGET_STORE))
-            return opening;
-        if (!add_plain_fault(&opening, menu, "resign", TARGET_LEADER))
+        if (add_plain_fault(&initial, generator, name, TARGET_STORE))
+            return initial;
+        if (!add_plain_fault(&initial, generator, "resign", TARGET_LEADER))
             return none;
     }
 
-    return add_plain_fault(&opening, menu, name, TARGET_LEADER) ? opening : none;
+    return add_plain_fault(&initial, generator, name, TARGET_LEADER) ? initial : none;
 }
 
 /* ---- episodes ---- */
 
-static struct schedule draw_episodes(struct rng *rng, const struct draw_menu *menu, uint64_t seed) {
-    struct schedule schedule = opening_of(menu, seed);
-    const int opened = schedule.count;
+static struct schedule draw_episodes(struct rng *rng, const struct schedule_generator *generator,
+                                     uint64_t seed) {
+    struct schedule schedule = initial_faults(generator, seed);
+    const int initial_count = schedule.count;
     const uint64_t families = rng_next(rng);
-    const int count = draw_between(rng, FAULTS_LEAST, SCHEDULE_FAULTS_MAX);
+    const int count = draw_between(rng, FAULTS_MIN, SCHEDULE_FAULTS_MAX);
 
     while (schedule.count < count &&
-           add_fault(&schedule, rng, menu, families, schedule.count == opened)) {
+           add_fault(&schedule, rng, generator, families, schedule.count == initial_count)) {
         /* Nothing tells when a wiped node has its data again, so the episodes end with it. */
-        if (schedule.fault[schedule.count - 1].form->family == FAMILY_WIPE)
+        if (schedule.fault[schedule.count - 1].definition->family == FAMILY_WIPE)
             break;
     }
 
@@ -373,18 +389,20 @@ static struct schedule draw_episodes(struct rng *rng, const struct draw_menu *me
 
 /* For L3 (stability): a follower leaves and returns again and again, or misses most of what is sent
  * to it.  Whether that disturbs the leader often hangs on the moment. */
-static struct schedule draw_returns(struct rng *rng, const struct draw_menu *menu) {
-    static const char *const ways[] = { "isolate",     "isolate", "loss-inbound", "loss-inbound",
-                                        "cut-inbound", "pause",   "kill" };
+static struct schedule draw_flapping_follower(struct rng *rng,
+                                              const struct schedule_generator *generator) {
+    static const char *const names[] = { "isolate",     "isolate", "loss-inbound", "loss-inbound",
+                                         "cut-inbound", "pause",   "kill" };
     struct schedule schedule = { .count = SCHEDULE_FAULTS_MAX };
 
     for (int i = 0; i < schedule.count; i++) {
-        struct aimed_fault *fault = &schedule.fault[i];
-        fault->form = fault_form_named(menu->subject, ways[rng_below(rng, COUNT_OF(ways))]);
+        struct scheduled_fault *fault = &schedule.fault[i];
+        fault->definition =
+            fault_template_by_name(generator->subject, names[rng_below(rng, COUNT_OF(names))]);
         fault->target = TARGET_NEXT;
         /* The leader must have been followed for a while before it is held to this. */
-        fault->delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS) + (i == 0) * TENTHS_PER_P;
-        fault->length_tenths = draw_between(rng, TENTHS_PER_P, LONG_MOST_TENTHS);
+        fault->delay_tenths = draw_between(rng, 1, BRIEF_MAX_TENTHS) + (i == 0) * TENTHS_PER_P;
+        fault->length_tenths = draw_between(rng, TENTHS_PER_P, LONG_MAX_TENTHS);
     }
 
     return schedule;
@@ -392,34 +410,36 @@ static struct schedule draw_returns(struct rng *rng, const struct draw_menu *men
 
 /* Leaves no majority for many times P.  What grows meanwhile, such as a back-off or a term, must
  * not keep the cluster from recovering. */
-static struct schedule draw_long_outage(struct rng *rng, const struct draw_menu *menu) {
+static struct schedule draw_long_outage(struct rng *rng,
+                                        const struct schedule_generator *generator) {
     const bool isolates = rng_below(rng, 3) > 0;
-    struct aimed_fault outage = {
-        .form = fault_form_named(menu->subject, isolates ? "isolate" : "kill"),
+    struct scheduled_fault outage = {
+        .definition = fault_template_by_name(generator->subject, isolates ? "isolate" : "kill"),
         .target = isolates ? TARGET_ALL : TARGET_OTHERS,
-        .delay_tenths = draw_between(rng, 1, BRIEF_MOST_TENTHS),
+        .delay_tenths = draw_between(rng, 1, BRIEF_MAX_TENTHS),
     };
 
-    outage.length_tenths = draw_between(rng, OUTAGE_LEAST_TENTHS, OUTAGE_MOST_TENTHS);
+    outage.length_tenths = draw_between(rng, OUTAGE_MIN_TENTHS, OUTAGE_MAX_TENTHS);
     return (struct schedule){ 1, { outage } };
 }
 
 /* Strikes nodes at any time, and leaves the links alone.  Only then is the built-in election held
  * to its tightest bounds. */
-static struct schedule draw_scattered(struct rng *rng, const struct draw_menu *menu) {
-    static const char *const ways[] = { "kill-any", "kill-any",  "resign",   "kill",
-                                        "resign",   "pause-any", "pause-any" };
-    const int way_count = draw_between(rng, 2, COUNT_OF(ways));
+static struct schedule draw_scattered(struct rng *rng, const struct schedule_generator *generator) {
+    static const char *const names[] = { "kill-any", "kill-any",  "resign",   "kill",
+                                         "resign",   "pause-any", "pause-any" };
+    const int name_count = draw_between(rng, 2, COUNT_OF(names));
     struct schedule schedule = { .count = SCATTERED_FAULTS };
 
     for (int i = 0; i < schedule.count; i++) {
-        struct aimed_fault *fault = &schedule.fault[i];
-        fault->form = fault_form_named(menu->subject, ways[draw_between(rng, 0, way_count - 1)]);
+        struct scheduled_fault *fault = &schedule.fault[i];
+        fault->definition =
+            fault_template_by_name(generator->subject, names[draw_between(rng, 0, name_count - 1)]);
         fault->target = TARGET_LEADER;
-        fault->moment = MOMENT_FAILOVER;
-        fault->delay_tenths = rng_below(rng, 3) == 0 ? 0 : draw_between(rng, 1, LONG_MOST_TENTHS);
-        fault->length_tenths = draw_between(rng, 1, 3 * LONG_MOST_TENTHS);
-        draw_link(rng, menu, fault);
+        fault->trigger = TRIGGER_FAILOVER;
+        fault->delay_tenths = rng_below(rng, 3) == 0 ? 0 : draw_between(rng, 1, LONG_MAX_TENTHS);
+        fault->length_tenths = draw_between(rng, 1, 3 * LONG_MAX_TENTHS);
+        draw_link(rng, generator, fault);
     }
 
     return schedule;
@@ -428,48 +448,51 @@ static struct schedule draw_scattered(struct rng *rng, const struct draw_menu *m
 /* Isolates the leader, kills its successor and others, and brings all back at once.  A node that
  * has long been free to vote then meets some that have a later term, and must wait after their
  * start. */
-static struct schedule draw_comeback(struct rng *rng, const struct draw_menu *menu) {
-    const int delay_tenths = draw_between(rng, LONG_LEAST_TENTHS, LONG_MOST_TENTHS);
-    const int length_tenths = draw_between(rng, 1, LONG_MOST_TENTHS);
-    const struct fault_form *kill = fault_form_named(menu->subject, "kill");
-    const struct aimed_fault isolation = { fault_form_named(menu->subject, "isolate"),
-                                           TARGET_LEADER, .moment = MOMENT_SETTLED,
-                                           .delay_tenths = 1,
-                                           .length_tenths = delay_tenths + length_tenths };
-    const struct aimed_fault successor = { kill, TARGET_LEADER, .moment = MOMENT_FAILOVER,
-                                           .delay_tenths = delay_tenths,
-                                           .length_tenths = length_tenths };
-    const struct aimed_fault others = { kill,
-                                        rng_below(rng, 2) == 0 ? TARGET_VOTERS : TARGET_MINORITY,
-                                        .moment = MOMENT_TOGETHER, .length_tenths = length_tenths };
+static struct schedule draw_mass_rejoin(struct rng *rng,
+                                        const struct schedule_generator *generator) {
+    const int delay_tenths = draw_between(rng, LONG_MIN_TENTHS, LONG_MAX_TENTHS);
+    const int length_tenths = draw_between(rng, 1, LONG_MAX_TENTHS);
+    const struct fault_template *kill = fault_template_by_name(generator->subject, "kill");
+    const struct scheduled_fault isolation = {
+        fault_template_by_name(generator->subject, "isolate"), TARGET_LEADER,
+        .trigger = TRIGGER_STABLE, .delay_tenths = 1, .length_tenths = delay_tenths + length_tenths
+    };
+    const struct scheduled_fault successor = { kill, TARGET_LEADER, .trigger = TRIGGER_FAILOVER,
+                                               .delay_tenths = delay_tenths,
+                                               .length_tenths = length_tenths };
+    const struct scheduled_fault others = {
+        kill, rng_below(rng, 2) == 0 ? TARGET_VOTERS : TARGET_MINORITY,
+        .trigger = TRIGGER_WITH_PREVIOUS, .length_tenths = length_tenths
+    };
 
     /* A further fault would put off the deadline of the recovery. */
-    const struct aimed_fault rest = { fault_form_named(menu->subject, "nothing"),
-                                      .moment = MOMENT_RETURN, .delay_tenths = RECOVERY_TENTHS };
-    return (struct schedule){ 4, { isolation, successor, others, rest } };
+    const struct scheduled_fault idle = { fault_template_by_name(generator->subject, "nothing"),
+                                          .trigger = TRIGGER_AFTER_REPAIR,
+                                          .delay_tenths = RECOVERY_TENTHS };
+    return (struct schedule){ 4, { isolation, successor, others, idle } };
 }
 
 /* ---- turns ---- */
 
 enum {
-    TURNS_LEAST = 2,
-    TURNS_MOST = 8,
-    TELLS_MOST = 4,
-    COMPANIONS_MOST = 2,
-    TURN_FAULTS_MAX = 1 + COMPANIONS_MOST * (TELLS_MOST + 1),
+    STAGES_MIN = 2,
+    STAGES_MAX = 8,
+    MESSAGES_PER_STAGE_MAX = 4,
+    COMPANIONS_MAX = 2,
+    STAGE_FAULTS_MAX = 1 + COMPANIONS_MAX * (MESSAGES_PER_STAGE_MAX + 1),
     ENDING_FAULTS_MAX = 2,
     ALL_TIMERS_TENTHS = 25, /* after which every first timeout has passed */
 };
 
 /* A schedule of turns that is being drawn. */
-struct turns {
+struct stage_builder {
     struct schedule schedule;
-    const struct draw_menu *menu;
+    const struct schedule_generator *generator;
     struct rng *rng;
     enum turn_phase phase; /* of the last turn; PHASE_COUNT before the first */
 };
 
-static bool one_in(struct turns *self, uint32_t bound) {
+static bool one_in(struct stage_builder *self, uint32_t bound) {
     return rng_below(self->rng, bound) == 0;
 }
 
@@ -478,50 +501,55 @@ static bool one_in(struct turns *self, uint32_t bound) {
     draw_weighted((self)->rng, (const uint8_t[]){ __VA_ARGS__ },                                   \
                   (int)sizeof((const uint8_t[]){ __VA_ARGS__ }), UINT64_MAX)
 
-enum form_use { AS_TURN, AS_COMPANION, AS_LASTING };
+enum template_use { AS_STAGE, AS_COMPANION, AS_PERMANENT };
 
 /* A node that stays down is the commonest of lasting faults. */
-static uint8_t lasting_weight(const struct fault_form *form) {
-    if (!form_has(form, TRAIT_MAY_LAST))
+static uint8_t permanent_weight(const struct fault_template *definition) {
+    if (!fault_template_has(definition, TRAIT_REPAIR_OPTIONAL))
         return 0;
-    return form->family == FAMILY_RESTART ? 6 : form->family == FAMILY_PARTITION ? 2 : 1;
+    return definition->family == FAMILY_RESTART     ? 6
+           : definition->family == FAMILY_PARTITION ? 2
+                                                    : 1;
 }
 
-static const struct fault_form *draw_form_for(struct turns *self, enum form_use use) {
-    uint8_t weights[DRAWN_FORMS_MAX] = { 0 };
-    for (int i = 0; i < self->menu->count; i++) {
-        const struct fault_form *form = self->menu->form[i];
-        if (self->menu->targets[i] == 0)
+static const struct fault_template *draw_template_for(struct stage_builder *self,
+                                                      enum template_use use) {
+    uint8_t weights[GENERATOR_TEMPLATES_MAX] = { 0 };
+    for (int i = 0; i < self->generator->count; i++) {
+        const struct fault_template *definition = self->generator->templates[i];
+        if (self->generator->targets[i] == 0)
             continue;
 
-        if (use == AS_LASTING)
-            weights[i] = lasting_weight(form);
+        if (use == AS_PERMANENT)
+            weights[i] = permanent_weight(definition);
         else
-            weights[i] = (use == AS_TURN ? form->turn_weight : form->companion_weight)[self->phase];
+            weights[i] = (use == AS_STAGE ? definition->turn_weight
+                                          : definition->companion_weight)[self->phase];
     }
 
-    const int drawn = draw_weighted(self->rng, weights, self->menu->count, UINT64_MAX);
-    return drawn >= 0 ? self->menu->form[drawn] : fault_form_named(self->menu->subject, "nothing");
+    const int drawn = draw_weighted(self->rng, weights, self->generator->count, UINT64_MAX);
+    return drawn >= 0 ? self->generator->templates[drawn]
+                      : fault_template_by_name(self->generator->subject, "nothing");
 }
 
 /* Draws how long a fault lasts.  Mostly its node returns as soon as the next one is set aside, or
  * when the votes for that one have had time to expire. */
-static void draw_end(struct turns *self, struct aimed_fault *fault) {
-    if (form_has(fault->form, TRAIT_BRIEF)) {
+static void draw_end(struct stage_builder *self, struct scheduled_fault *fault) {
+    if (fault_template_has(fault->definition, TRAIT_BRIEF)) {
         fault->length_hops =
-            (uint8_t)(fault->form->family == FAMILY_NETWORK ? draw_between(self->rng, 1, 3)
-                                                            : DRAW(self, 6, 1, 1));
+            (uint8_t)(fault->definition->family == FAMILY_NETWORK ? draw_between(self->rng, 1, 3)
+                                                                  : DRAW(self, 6, 1, 1));
         return;
     }
 
-    fault->outlasts = (uint8_t)DRAW(self, 14, 72, 12, 2);
-    if (fault->outlasts == 0) {
-        const int most_tenths = one_in(self, 4) ? 2 * TENTHS_PER_P : BRIEF_MOST_TENTHS;
-        fault->length_tenths = draw_between(self->rng, 1, most_tenths);
+    fault->outlasted_stages = (uint8_t)DRAW(self, 14, 72, 12, 2);
+    if (fault->outlasted_stages == 0) {
+        const int max_tenths = one_in(self, 4) ? 2 * TENTHS_PER_P : BRIEF_MAX_TENTHS;
+        fault->length_tenths = draw_between(self->rng, 1, max_tenths);
         return;
     }
 
-    enum { AT_ONCE, AFTER_HOPS, SOON, AFTER_VOTES_EXPIRE, LATE };
+    enum { IMMEDIATELY, AFTER_HOPS, SOON, AFTER_VOTES_EXPIRE, LATE };
     switch (DRAW(self, 44, 8, 6, 38, 4)) {
     case AFTER_HOPS:
         fault->length_hops = (uint8_t)draw_between(self->rng, 1, 3);
@@ -541,146 +569,154 @@ static void draw_end(struct turns *self, struct aimed_fault *fault) {
 }
 
 /* Adds a fault that comes together with the one before it, and returns it. */
-static struct aimed_fault *add_together(struct turns *self, const struct fault_form *form,
-                                        enum fault_target target) {
-    struct aimed_fault *fault = &self->schedule.fault[self->schedule.count++];
-    *fault = (struct aimed_fault){ .form = form, .target = target, .moment = MOMENT_TOGETHER };
-    draw_link(self->rng, self->menu, fault);
+static struct scheduled_fault *add_together(struct stage_builder *self,
+                                            const struct fault_template *definition,
+                                            enum fault_target target) {
+    struct scheduled_fault *fault = &self->schedule.fault[self->schedule.count++];
+    *fault = (struct scheduled_fault){ .definition = definition,
+                                       .target = target,
+                                       .trigger = TRIGGER_WITH_PREVIOUS };
+    draw_link(self->rng, self->generator, fault);
     draw_end(self, fault);
     return fault;
 }
 
 /* Adds a fault that begins a turn, and returns it. */
-static struct aimed_fault *add_at_step(struct turns *self, enum fault_moment moment,
-                                       const struct fault_form *form) {
+static struct scheduled_fault *add_at_step(struct stage_builder *self, enum fault_trigger trigger,
+                                           const struct fault_template *definition) {
     static const enum fault_target targets[] = { TARGET_ACTOR, TARGET_LEADER, TARGET_NEXT };
     const int target = DRAW(self, 92, 4, 4);
     ENSURE(target >= 0);
 
-    struct aimed_fault *fault = add_together(self, form, targets[target]);
-    fault->moment = moment;
-    fault->delay_tenths = draw_between(self->rng, TENTHS_PER_P / 2, LONG_LEAST_TENTHS);
+    struct scheduled_fault *fault = add_together(self, definition, targets[target]);
+    fault->trigger = trigger;
+    fault->delay_tenths = draw_between(self->rng, TENTHS_PER_P / 2, LONG_MIN_TENTHS);
     fault->skips = (uint8_t)DRAW(self, 88, 8, 2, 1, 1);
     fault->delay_hops = one_in(self, 7);
 
     /* Where an election has several phases, each is to be struck as often as the first. */
-    if (moment == MOMENT_REQUEST && self->menu->election_steps > 1)
-        fault->skips += (uint8_t)rng_below(self->rng, (uint32_t)self->menu->election_steps);
+    if (trigger == TRIGGER_REQUEST && self->generator->election_steps > 1)
+        fault->skips += (uint8_t)rng_below(self->rng, (uint32_t)self->generator->election_steps);
     return fault;
 }
 
 /* Tells a node some of the user's messages.  Half of the time it is then in a minority, where it
  * may act on them as if it had its quorum; and it often restarts with what it has made of them. */
-static void add_tells(struct turns *self, const struct fault_form *form, struct aimed_fault *turn) {
+static void add_injected_messages(struct stage_builder *self,
+                                  const struct fault_template *definition,
+                                  struct scheduled_fault *stage) {
     const enum fault_target target = one_in(self, 4) ? TARGET_NEXT : TARGET_ACTOR;
-    for (int left = draw_between(self->rng, 1, TELLS_MOST); left > 0; left--) {
-        add_together(self, form, target)->message =
-            (uint16_t)rng_below(self->rng, self->menu->message_count);
+    for (int left = draw_between(self->rng, 1, MESSAGES_PER_STAGE_MAX); left > 0; left--) {
+        add_together(self, definition, target)->message =
+            (uint16_t)rng_below(self->rng, self->generator->message_count);
     }
 
-    const struct fault_form *minority = fault_form_named(self->menu->subject, "minority");
-    if (targets_on_menu(self->menu, minority) != 0 && one_in(self, 2)) {
-        turn->form = minority;
-        turn->outlasts = (uint8_t)draw_between(self->rng, 0, 2);
-        turn->length_tenths = draw_between(self->rng, TENTHS_PER_P, LONG_MOST_TENTHS);
+    const struct fault_template *minority =
+        fault_template_by_name(self->generator->subject, "minority");
+    if (allowed_targets(self->generator, minority) != 0 && one_in(self, 2)) {
+        stage->definition = minority;
+        stage->outlasted_stages = (uint8_t)draw_between(self->rng, 0, 2);
+        stage->length_tenths = draw_between(self->rng, TENTHS_PER_P, LONG_MAX_TENTHS);
     }
 
     if (one_in(self, 2))
         return;
 
-    struct aimed_fault *restart =
-        add_together(self, fault_form_named(self->menu->subject, "kill"), target);
-    restart->outlasts = 0;
+    struct scheduled_fault *restart =
+        add_together(self, fault_template_by_name(self->generator->subject, "kill"), target);
+    restart->outlasted_stages = 0;
     restart->length_tenths = 0;
 }
 
 /* Adds what else happens in a turn, mostly to the nodes that it leaves running: a voter that
  * restarts must still know that it has voted for the node that is set aside. */
-static void add_companion(struct turns *self, struct aimed_fault *turn) {
-    const struct fault_form *form = draw_form_for(self, AS_COMPANION);
-    if (form->family == FAMILY_TELL)
-        add_tells(self, form, turn);
-    else if (form->family == FAMILY_WIPE)
-        (void)add_together(self, form, TARGET_NEXT);
+static void add_companion(struct stage_builder *self, struct scheduled_fault *stage) {
+    const struct fault_template *definition = draw_template_for(self, AS_COMPANION);
+    if (definition->family == FAMILY_TELL)
+        add_injected_messages(self, definition, stage);
+    else if (definition->family == FAMILY_WIPE)
+        (void)add_together(self, definition, TARGET_NEXT);
     else
-        (void)add_together(self, form, one_in(self, 8) ? TARGET_ACTOR : TARGET_VOTERS);
+        (void)add_together(self, definition, one_in(self, 8) ? TARGET_ACTOR : TARGET_VOTERS);
 }
 
-static enum fault_moment draw_step(struct turns *self) {
+static enum fault_trigger draw_step(struct stage_builder *self) {
 #define X(symbol, words, first, after_electing, after_leading)                                     \
-    [MOMENT_##symbol] = {                                                                          \
+    [TRIGGER_##symbol] = {                                                                         \
         [PHASE_ELECTING] = after_electing, [PHASE_LEADING] = after_leading, [PHASE_COUNT] = first  \
     },
-    static const uint8_t table[MOMENT_COUNT][PHASE_COUNT + 1] = { STEP_MOMENTS(X) };
+    static const uint8_t table[TRIGGER_COUNT][PHASE_COUNT + 1] = { STEP_TRIGGERS(X) };
 #undef X
 
-    uint8_t weights[MOMENT_COUNT];
-    for (int i = 0; i < MOMENT_COUNT; i++)
+    uint8_t weights[TRIGGER_COUNT];
+    for (int i = 0; i < TRIGGER_COUNT; i++)
         weights[i] = table[i][self->phase];
-    return (enum fault_moment)draw_weighted(self->rng, weights, MOMENT_COUNT, UINT64_MAX);
+    return (enum fault_trigger)draw_weighted(self->rng, weights, TRIGGER_COUNT, UINT64_MAX);
 }
 
 /* Adds a turn, and returns whether it asks the leader to resign. */
-static bool add_turn(struct turns *self, enum fault_moment moment) {
+static bool add_stage(struct stage_builder *self, enum fault_trigger trigger) {
     const int first = self->schedule.count;
-    self->phase = moment < MOMENT_ELECTION ? PHASE_ELECTING : PHASE_LEADING;
+    self->phase = trigger < TRIGGER_ELECTION ? PHASE_ELECTING : PHASE_LEADING;
 
-    struct aimed_fault *turn = add_at_step(self, moment, draw_form_for(self, AS_TURN));
+    struct scheduled_fault *stage = add_at_step(self, trigger, draw_template_for(self, AS_STAGE));
     for (int left = DRAW(self, 20, 68, 12); left > 0; left--)
-        add_companion(self, turn);
+        add_companion(self, stage);
 
     /* A partition shows its harm only if both sides are left alone for a failover. */
-    if (turn->outlasts > 0 && one_in(self, turn->form->family == FAMILY_PARTITION ? 2 : 10))
-        turn->quiet_tenths = (uint8_t)draw_between(self->rng, TENTHS_PER_P, 2 * TENTHS_PER_P);
+    if (stage->outlasted_stages > 0 &&
+        one_in(self, stage->definition->family == FAMILY_PARTITION ? 2 : 10))
+        stage->quiet_tenths = (uint8_t)draw_between(self->rng, TENTHS_PER_P, 2 * TENTHS_PER_P);
 
     bool resigns = false;
     for (int i = first; i < self->schedule.count; i++)
-        resigns |= self->schedule.fault[i].form->family == FAMILY_SWITCHOVER;
+        resigns |= self->schedule.fault[i].definition->family == FAMILY_SWITCHOVER;
     return resigns;
 }
 
 /* Random timeouts make a contested election rare.  A pause of all nodes lets theirs expire at once,
  * and while no link works, each begins an election of its own. */
-static void add_contest(struct turns *self) {
+static void add_contested_election(struct stage_builder *self) {
     const bool pauses = !one_in(self, 3);
     self->schedule.fault[self->schedule.count++] =
-        (struct aimed_fault){ .form = fault_form_named(self->menu->subject,
-                                                       pauses ? "pause" : "isolate"),
-                              .target = TARGET_ALL,
-                              .moment = MOMENT_FAILOVER,
-                              .length_tenths = ALL_TIMERS_TENTHS,
-                              .quiet_tenths = pauses ? 0 : ALL_TIMERS_TENTHS };
+        (struct scheduled_fault){ .definition = fault_template_by_name(
+                                      self->generator->subject, pauses ? "pause" : "isolate"),
+                                  .target = TARGET_ALL,
+                                  .trigger = TRIGGER_FAILOVER,
+                                  .length_tenths = ALL_TIMERS_TENTHS,
+                                  .quiet_tenths = pauses ? 0 : ALL_TIMERS_TENTHS };
 }
 
 /* Adds a fault that is there from the start until after the last turn.  A margin that is too small
  * shows only if messages are slow or clocks drift all the while. */
-static void add_background(struct turns *self) {
-    static const char *const ways[] = { "slow-links",  "slower-links",  "slower-links",
-                                        "lossy-links", "duplicate-all", "slow-clock" };
-    self->schedule.fault[self->schedule.count++] = (struct aimed_fault){
-        .form = fault_form_named(self->menu->subject, ways[rng_below(self->rng, COUNT_OF(ways))]),
+static void add_background(struct stage_builder *self) {
+    static const char *const names[] = { "slow-links",  "slower-links",  "slower-links",
+                                         "lossy-links", "duplicate-all", "slow-clock" };
+    self->schedule.fault[self->schedule.count++] = (struct scheduled_fault){
+        .definition = fault_template_by_name(self->generator->subject,
+                                             names[rng_below(self->rng, COUNT_OF(names))]),
         .target = TARGET_ACTOR,
-        .moment = MOMENT_FAILOVER,
-        .outlasts = OUTLASTS_ALL,
+        .trigger = TRIGGER_FAILOVER,
+        .outlasted_stages = OUTLASTS_ALL,
     };
 }
 
-static struct schedule draw_turns(struct rng *rng, const struct draw_menu *menu) {
-    struct turns self = { .menu = menu, .rng = rng, .phase = PHASE_COUNT };
-    const int count =
-        menu->leaves_faults ? DRAW(&self, 3, 1, 1) : draw_between(rng, TURNS_LEAST, TURNS_MOST);
-    if (!menu->leaves_faults && one_in(&self, 4))
+static struct schedule draw_stages(struct rng *rng, const struct schedule_generator *generator) {
+    struct stage_builder self = { .generator = generator, .rng = rng, .phase = PHASE_COUNT };
+    const int count = generator->has_permanent_faults ? DRAW(&self, 3, 1, 1)
+                                                      : draw_between(rng, STAGES_MIN, STAGES_MAX);
+    if (!generator->has_permanent_faults && one_in(&self, 4))
         add_background(&self);
-    if (one_in(&self, menu->leaves_faults ? 2 : 4))
-        add_contest(&self);
+    if (one_in(&self, generator->has_permanent_faults ? 2 : 4))
+        add_contested_election(&self);
 
     bool resigns = false;
     for (int i = 0; i < count; i++) {
-        if (self.schedule.count + TURN_FAULTS_MAX + ENDING_FAULTS_MAX > SCHEDULE_CAPACITY)
+        if (self.schedule.count + STAGE_FAULTS_MAX + ENDING_FAULTS_MAX > SCHEDULE_CAPACITY)
             break;
 
         const bool awaits_handover = resigns && one_in(&self, 3);
-        resigns = add_turn(&self, awaits_handover ? MOMENT_HANDOVER : draw_step(&self));
+        resigns = add_stage(&self, awaits_handover ? TRIGGER_HANDOVER : draw_step(&self));
     }
 
     return self.schedule;
@@ -688,38 +724,39 @@ static struct schedule draw_turns(struct rng *rng, const struct draw_menu *menu)
 
 /* Adds one or two faults that stay to the end of the run.  They strike a cluster that has settled,
  * or one in the middle of an election, which the others then have to finish. */
-static void add_lasting_faults(struct turns *self) {
+static void add_permanent_faults(struct stage_builder *self) {
     const bool is_settled = one_in(self, 3);
     self->phase = PHASE_COUNT;
 
     /* Each draw has its own statement, since compilers differ in the order of arguments. */
-    const struct fault_form *form = draw_form_for(self, AS_LASTING);
-    struct aimed_fault *first =
-        add_at_step(self, is_settled ? MOMENT_SETTLED : draw_step(self), form);
-    first->is_lasting = true;
+    const struct fault_template *definition = draw_template_for(self, AS_PERMANENT);
+    struct scheduled_fault *first =
+        add_at_step(self, is_settled ? TRIGGER_STABLE : draw_step(self), definition);
+    first->is_permanent = true;
     if (is_settled) {
         first->target = one_in(self, 3) ? TARGET_NEXT : TARGET_LEADER;
-        first->delay_tenths = draw_between(self->rng, 1, BRIEF_MOST_TENTHS);
+        first->delay_tenths = draw_between(self->rng, 1, BRIEF_MAX_TENTHS);
     }
 
     if (one_in(self, 4))
-        add_together(self, draw_form_for(self, AS_LASTING), TARGET_NEXT)->is_lasting = true;
+        add_together(self, draw_template_for(self, AS_PERMANENT), TARGET_NEXT)->is_permanent = true;
 }
 
 /* Cuts many links one way for good, which an election that passes messages on must survive.  A
  * majority keeps the links among its nodes, so a leader is still due. */
-static void add_lasting_cuts(struct turns *self) {
-    const struct fault_form *form = fault_form_named(self->menu->subject, "cut-one-way");
-    const uint8_t nodes = self->menu->nodes;
+static void add_permanent_cuts(struct stage_builder *self) {
+    const struct fault_template *definition =
+        fault_template_by_name(self->generator->subject, "cut-one-way");
+    const uint8_t nodes = self->generator->nodes;
     struct node_set minority = set_all(nodes);
     while (2 * set_count(minority) >= nodes)
         minority = set_without(minority, (uint8_t)rng_below(self->rng, nodes));
 
-    (void)add_turn(self, draw_step(self));
+    (void)add_stage(self, draw_step(self));
     for (int left = draw_between(self->rng, 1, 3 * nodes);
          left > 0 && self->schedule.count < SCHEDULE_CAPACITY; left--) {
-        struct aimed_fault *cut = add_together(self, form, TARGET_LEADER);
-        cut->is_lasting = true;
+        struct scheduled_fault *cut = add_together(self, definition, TARGET_LEADER);
+        cut->is_permanent = true;
         if (!set_has(minority, cut->link[0]) && !set_has(minority, cut->link[1]))
             self->schedule.count--;
     }
@@ -727,27 +764,30 @@ static void add_lasting_cuts(struct turns *self) {
 
 /* ---- a network that is slow throughout ---- */
 
-static void prepend(struct schedule *schedule, struct aimed_fault fault) {
+static void prepend(struct schedule *schedule, struct scheduled_fault fault) {
     REQUIRE(schedule->count < SCHEDULE_CAPACITY);
     for (int i = schedule->count++; i > 0; i--)
         schedule->fault[i] = schedule->fault[i - 1];
     schedule->fault[0] = fault;
 }
 
-static void slow_down(struct schedule *schedule, const struct draw_menu *menu, int percent) {
-    prepend(schedule, (struct aimed_fault){ fault_form_named(menu->subject, "slow-network"),
-                                            .moment = MOMENT_FAILOVER, .is_lasting = true,
-                                            .round_trip_percent = (uint8_t)percent });
+static void slow_down(struct schedule *schedule, const struct schedule_generator *generator,
+                      int percent) {
+    prepend(schedule,
+            (struct scheduled_fault){ fault_template_by_name(generator->subject, "slow-network"),
+                                      .trigger = TRIGGER_FAILOVER, .is_permanent = true,
+                                      .round_trip_percent = (uint8_t)percent });
 }
 
 /* For L3 (stability), whose judge learns from the loss of the first leader how slow the network may
  * be.  That is never more than half of a timeout. */
-static struct schedule draw_slow_returns(struct rng *rng, const struct draw_menu *menu) {
-    struct schedule schedule = draw_returns(rng, menu);
-    prepend(&schedule, (struct aimed_fault){ fault_form_named(menu->subject, "kill"), TARGET_LEADER,
-                                             .delay_tenths = TENTHS_PER_P,
-                                             .length_tenths = LONG_LEAST_TENTHS });
-    slow_down(&schedule, menu, draw_between(rng, 5, 50));
+static struct schedule draw_slow_flapping_follower(struct rng *rng,
+                                                   const struct schedule_generator *generator) {
+    struct schedule schedule = draw_flapping_follower(rng, generator);
+    prepend(&schedule, (struct scheduled_fault){ fault_template_by_name(generator->subject, "kill"),
+                                                 TARGET_LEADER, .delay_tenths = TENTHS_PER_P,
+                                                 .length_tenths = LONG_MIN_TENTHS });
+    slow_down(&schedule, generator, draw_between(rng, 5, 50));
     return schedule;
 }
 
@@ -755,76 +795,84 @@ static struct schedule draw_slow_returns(struct rng *rng, const struct draw_menu
  * before they are answered, and answers still arrive when the election is over.  Any further fault
  * would excuse the winner, so it is left alone until they have.  Then a quick restart of the leader
  * starts the next election. */
-static struct schedule draw_slow_elections(struct rng *rng, const struct draw_menu *menu) {
+static struct schedule draw_slow_elections(struct rng *rng,
+                                           const struct schedule_generator *generator) {
     const int percent = draw_between(rng, 20, 160);
     struct schedule schedule = { .count = SLOW_FAILOVERS + 1 };
 
     for (int i = 0; i < schedule.count; i++) {
-        schedule.fault[i] = (struct aimed_fault){
-            .form = fault_form_named(menu->subject, i < SLOW_FAILOVERS ? "kill" : "nothing"),
+        schedule.fault[i] = (struct scheduled_fault){
+            .definition =
+                fault_template_by_name(generator->subject, i < SLOW_FAILOVERS ? "kill" : "nothing"),
             .target = TARGET_LEADER,
-            .moment = MOMENT_SETTLED,
+            .trigger = TRIGGER_STABLE,
             .delay_tenths = 2 * percent * TENTHS_PER_P / 100,
         };
     }
 
-    slow_down(&schedule, menu, percent);
+    slow_down(&schedule, generator, percent);
     return schedule;
 }
 
 /* For safety: answers come just before a timeout, or just after it. */
-static struct schedule draw_slow_turns(struct rng *rng, const struct draw_menu *menu) {
-    struct schedule schedule = draw_turns(rng, menu);
-    slow_down(&schedule, menu, draw_between(rng, 25, 110));
+static struct schedule draw_slow_stages(struct rng *rng,
+                                        const struct schedule_generator *generator) {
+    struct schedule schedule = draw_stages(rng, generator);
+    slow_down(&schedule, generator, draw_between(rng, 25, 110));
     return schedule;
 }
 
 /* ---- a whole schedule ---- */
 
 /* Some faults were chosen by their names, and not from the menu. */
-static void keep_survivable(struct schedule *schedule, const struct draw_menu *menu) {
+static void drop_unsurvivable(struct schedule *schedule,
+                              const struct schedule_generator *generator) {
     uint64_t dropped = 0;
     for (int i = 0; i < schedule->count; i++) {
-        struct aimed_fault *fault = &schedule->fault[i];
-        REQUIRE(fault->form != NULL);
-        if (menu->is_mild)
-            fault->is_lasting = fault->form->family == FAMILY_RESTART;
-        dropped |= (uint64_t)!is_survivable(menu, fault->form) << i;
+        struct scheduled_fault *fault = &schedule->fault[i];
+        REQUIRE(fault->definition != NULL);
+        if (generator->is_mild)
+            fault->is_permanent = fault->definition->family == FAMILY_RESTART;
+        dropped |= (uint64_t)!is_survivable(generator, fault->definition) << i;
     }
 
     schedule_drop(schedule, dropped);
 }
 
-struct schedule schedule_draw(const struct draw_menu *menu, uint64_t seed) {
+struct schedule schedule_generate(const struct schedule_generator *generator, uint64_t seed) {
     struct rng rng;
-    struct turns drawn = { .menu = menu, .rng = &rng };
+    struct stage_builder drawn = { .generator = generator, .rng = &rng };
     rng_init(&rng, seed);
     const bool may_be_slow =
-        !menu->is_sequel && !menu->leaves_faults &&
-        targets_on_menu(menu, fault_form_named(menu->subject, "slow-network")) != 0;
+        !generator->is_continuation && !generator->has_permanent_faults &&
+        allowed_targets(generator, fault_template_by_name(generator->subject, "slow-network")) != 0;
 
-    if (may_be_slow && menu->tests_stability && seed % SLOW_RETURNS_EVERY == 0)
-        drawn.schedule = draw_slow_returns(&rng, menu);
-    else if (menu->tests_stability && seed % STABILITY_EVERY == 0)
-        drawn.schedule = draw_returns(&rng, menu);
-    else if (may_be_slow && menu->tests_stability && seed % SLOW_ELECTIONS_EVERY == 0)
-        drawn.schedule = draw_slow_elections(&rng, menu);
-    else if (!menu->has_turns || (seed % EPISODES_EVERY == 0 && !menu->leaves_faults))
-        drawn.schedule = draw_episodes(&rng, menu, seed);
-    else if (menu->subject->has_known_rules && seed % SCATTERED_EVERY == 0 && !menu->leaves_faults)
-        drawn.schedule = one_in(&drawn, 2) ? draw_scattered(&rng, menu) : draw_comeback(&rng, menu);
-    else if (seed % OUTAGES_EVERY == 0 && !menu->leaves_faults)
-        drawn.schedule = draw_long_outage(&rng, menu);
-    else if (may_be_slow && seed % SLOW_TURNS_EVERY == 0)
-        drawn.schedule = draw_slow_turns(&rng, menu);
+    if (may_be_slow && generator->tests_stability && seed % SLOW_FLAPPING_EVERY == 0)
+        drawn.schedule = draw_slow_flapping_follower(&rng, generator);
+    else if (generator->tests_stability && seed % STABILITY_EVERY == 0)
+        drawn.schedule = draw_flapping_follower(&rng, generator);
+    else if (may_be_slow && generator->tests_stability && seed % SLOW_ELECTIONS_EVERY == 0)
+        drawn.schedule = draw_slow_elections(&rng, generator);
+    else if (!generator->has_stages ||
+             (seed % EPISODES_EVERY == 0 && !generator->has_permanent_faults))
+        drawn.schedule = draw_episodes(&rng, generator, seed);
+    else if (generator->subject->has_known_rules && seed % SCATTERED_EVERY == 0 &&
+             !generator->has_permanent_faults)
+        drawn.schedule =
+            one_in(&drawn, 2) ? draw_scattered(&rng, generator) : draw_mass_rejoin(&rng, generator);
+    else if (seed % OUTAGES_EVERY == 0 && !generator->has_permanent_faults)
+        drawn.schedule = draw_long_outage(&rng, generator);
+    else if (may_be_slow && seed % SLOW_STAGES_EVERY == 0)
+        drawn.schedule = draw_slow_stages(&rng, generator);
     else
-        drawn.schedule = draw_turns(&rng, menu);
+        drawn.schedule = draw_stages(&rng, generator);
 
-    if (menu->leaves_faults && menu->subject->has_known_rules && !one_in(&drawn, 4))
-        add_lasting_cuts(&drawn);
-    else if (menu->leaves_faults)
-        add_lasting_faults(&drawn);
+    if (generator->has_permanent_faults && generator->subject->has_known_rules &&
+        !one_in(&drawn, 4))
+        add_permanent_cuts(&drawn);
+    else if (generator->has_permanent_faults)
+        add_permanent_faults(&drawn);
 
-    keep_survivable(&drawn.schedule, menu);
+    drop_unsurvivable(&drawn.schedule, generator);
     return drawn.schedule;
 }

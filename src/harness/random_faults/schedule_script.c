@@ -25,9 +25,10 @@ static int64_t tenths_us(const struct trace_header *header, int tenths) {
 }
 
 /* Adds the statements that begin a fault, with `separator` between them. */
-static void add_beginning(const struct aimed_fault *fault, const struct trace_header *header,
+static void add_injection(const struct scheduled_fault *fault, const struct trace_header *header,
                           const char *separator, struct text *out) {
-    fault_add_beginning(fault, (struct form_words){ 0 }, &header->elect.timers, separator, out);
+    fault_format_injection(fault, (struct fault_params){ 0 }, &header->elect.timers, separator,
+                           out);
 }
 
 /* ---- the scenario ---- */
@@ -46,30 +47,31 @@ static void put(struct script_writer *self, int after_tenths, const char *statem
 }
 
 static void put_expectation(struct script_writer *self, int after_tenths, const char *condition) {
-    const int64_t given_us = self->header->programs.recover_us;
-    const int64_t limit_us = given_us > 0 ? given_us : header_patience_us(self->header);
+    const int64_t recover_us = self->header->programs.recover_us;
+    const int64_t limit_us = recover_us > 0 ? recover_us : header_wait_timeout_us(self->header);
     put(self, after_tenths,
         text_temp("expect %s within %s", condition, short_duration(limit_us).data));
 }
 
 /* Adds what waits for the moment of a fault.  Returns how much later the fault strikes. */
-static int put_moment(struct script_writer *self, const struct aimed_fault *fault) {
-    switch (fault->moment) {
-    case MOMENT_SETTLED:
+static int put_trigger(struct script_writer *self, const struct scheduled_fault *fault) {
+    switch (fault->trigger) {
+    case TRIGGER_STABLE:
         if (!header_is_scheduled(self->header))
             return fault->delay_tenths;
 
         put(self, 0, "wait job"); /* by chance, a fault would hardly ever meet a short one */
         return 0;
-    case MOMENT_FAILOVER:
+    case TRIGGER_FAILOVER:
         return fault->delay_tenths;
-    case MOMENT_RETURN: /* the fault would wait for a leader anyway, but could not demand one */
+    case TRIGGER_AFTER_REPAIR: /* the fault would wait for a leader anyway, but could not demand one
+                                */
         put_expectation(self, fault->delay_tenths, "leader");
         return 0;
-    case MOMENT_TAKEOVER:
+    case TRIGGER_TAKEOVER:
         put(self, 0, "wait leader in others");
         return 0;
-    case MOMENT_TOGETHER:
+    case TRIGGER_WITH_PREVIOUS:
         return 0;
     default: /* the steps of a real system cannot be seen */
         UNREACHABLE();
@@ -77,15 +79,15 @@ static int put_moment(struct script_writer *self, const struct aimed_fault *faul
 }
 
 /* Repairs a fault, and the one before it if they overlap. */
-static void put_repairs(struct script_writer *self, const struct aimed_fault *fault) {
-    const char *own = fault->form->repair;
-    const char *earlier = fault_overlaps(fault) ? fault[-1].form->repair : "";
+static void put_repairs(struct script_writer *self, const struct scheduled_fault *fault) {
+    const char *repair = fault->definition->repair;
+    const char *earlier = fault_overlaps(fault) ? fault[-1].definition->repair : "";
 
     /* `revive` does nothing for the manager or server of a node that is still paused. */
-    const bool is_own_first = fault->form->family == FAMILY_PAUSE || earlier[0] == '\0';
-    put(self, fault->length_tenths, is_own_first ? own : earlier);
-    if (!text_equal(own, earlier))
-        put(self, 0, is_own_first ? earlier : own);
+    const bool is_repair_first = fault->definition->family == FAMILY_PAUSE || earlier[0] == '\0';
+    put(self, fault->length_tenths, is_repair_first ? repair : earlier);
+    if (!text_equal(repair, earlier))
+        put(self, 0, is_repair_first ? earlier : repair);
 }
 
 static void put_recovery(struct script_writer *self, int after_tenths) {
@@ -111,17 +113,17 @@ static void put_checks(struct script_writer *self) {
 
 void schedule_script_write(const struct schedule *schedule, const struct trace_header *header,
                            struct schedule_script *out) {
-    struct script_writer self = { header, text_in(out->text, sizeof out->text), 0 };
+    struct script_writer self = { header, text_init(out->text, sizeof out->text), 0 };
 
     for (int i = 0; i < schedule->count; i++) {
-        const struct aimed_fault *fault = &schedule->fault[i];
+        const struct scheduled_fault *fault = &schedule->fault[i];
         struct text statements = text_local(STATEMENTS_BYTES);
-        if (i > 0 && fault->moment == MOMENT_SETTLED)
+        if (i > 0 && fault->trigger == TRIGGER_STABLE)
             put_checks(&self);
 
-        const int after_tenths = put_moment(&self, fault);
-        out->strikes[i] = self.count;
-        add_beginning(fault, header, "\n", &statements);
+        const int after_tenths = put_trigger(&self, fault);
+        out->injections[i] = self.count;
+        add_injection(fault, header, "\n", &statements);
         put(&self, after_tenths, statements.data);
 
         if (i + 1 == schedule->count || !fault_overlaps(fault + 1))
@@ -129,10 +131,10 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     }
 
     put_checks(&self);
-    out->last_step = self.count;
+    out->final_crash = self.count;
 
     /* What faults have done to the nodes that wait shows only when their turn comes. */
-    if (set_count(header_copies(header)) > 1) {
+    if (set_count(header_instances(header)) > 1) {
         put(&self, 1, "crash leader");
         put_expectation(&self, 0, "leader in others");
         if (header_limits_losses(header))
@@ -141,7 +143,7 @@ void schedule_script_write(const struct schedule *schedule, const struct trace_h
     }
 
     out->count = self.count;
-    ENSURE(!self.text.cut);
+    ENSURE(!self.text.truncated);
 }
 
 void schedule_scenario(const struct schedule *schedule, const struct trace_header *header,
@@ -158,21 +160,23 @@ void schedule_scenario(const struct schedule *schedule, const struct trace_heade
 
 void schedule_describe(const struct schedule *schedule, const struct trace_header *header,
                        struct text *out) {
-    static const char *const moments[] = { [MOMENT_SETTLED] = "; after the recovery, ",
-                                           [MOMENT_RETURN] = "; just after that, ",
-                                           [MOMENT_TAKEOVER] = ", and once another node leads, ",
-                                           [MOMENT_FAILOVER] = ", and a moment later ",
-                                           [MOMENT_TOGETHER] = " together with " };
+    static const char *const separators[] = { [TRIGGER_STABLE] = "; after the recovery, ",
+                                              [TRIGGER_AFTER_REPAIR] = "; just after that, ",
+                                              [TRIGGER_TAKEOVER] =
+                                                  ", and once another node leads, ",
+                                              [TRIGGER_FAILOVER] = ", and a moment later ",
+                                              [TRIGGER_WITH_PREVIOUS] = " together with " };
 
     for (int i = 0; i < schedule->count; i++) {
-        const struct aimed_fault *fault = &schedule->fault[i];
-        text_addf(out, "%s`", i > 0 ? moments[fault->moment] : "");
-        add_beginning(fault, header, "` with `", out);
+        const struct scheduled_fault *fault = &schedule->fault[i];
+        text_addf(out, "%s`", i > 0 ? separators[fault->trigger] : "");
+        add_injection(fault, header, "` with `", out);
         text_add_char(out, '`');
 
         const bool ends_later = i + 1 < schedule->count && fault_overlaps(fault + 1);
-        if (!ends_later && fault->form->repair[0] != '\0')
-            text_addf(out, " for %s%s", form_has(fault->form, TRAIT_MAY_HEAL) ? "at most " : "",
+        if (!ends_later && fault->definition->repair[0] != '\0')
+            text_addf(out, " for %s%s",
+                      fault_template_has(fault->definition, TRAIT_MAY_SELF_HEAL) ? "at most " : "",
                       short_seconds(tenths_us(header, fault->length_tenths)).data);
     }
 }

@@ -11,9 +11,9 @@ enum { SCHEDULE_SCRIPT_BYTES = 3072 };
 /* Statements are counted from 0, as the lines of a struct scenario are. */
 struct schedule_script {
     char text[SCHEDULE_SCRIPT_BYTES];
-    int count;                        /* of all statements */
-    int strikes[SCHEDULE_FAULTS_MAX]; /* the statement with which each fault begins */
-    int last_step;                    /* that which crashes the leader at the end; else `count` */
+    int count;                           /* of all statements */
+    int injections[SCHEDULE_FAULTS_MAX]; /* the statement with which each fault begins */
+    int final_crash; /* that which crashes the leader at the end; else `count` */
 };
 
 /* After each episode the cluster must recover within --recover, or else the run's patience. */

@@ -9,16 +9,16 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-enum { ITEM_WORDS = 3, ITEMS_MAX = 64 * ITEM_WORDS, SHRINKER_PARTS_MAX = 64 };
+enum { ITEM_WORDS = 3, ITEMS_MAX = 64 * ITEM_WORDS, SHRINKER_CANDIDATES_MAX = 64 };
 
 struct item_set {
     uint64_t bits[ITEM_WORDS];
 };
 
-static inline bool items_have(struct item_set self, int item) {
+static inline bool item_set_has(struct item_set self, int item) {
     return (self.bits[item / 64] >> item % 64 & 1) != 0;
 }
-static inline void items_flip(struct item_set *self, int item) {
+static inline void item_set_flip(struct item_set *self, int item) {
     self->bits[item / 64] ^= UINT64_C(1) << item % 64;
 }
 
@@ -34,24 +34,24 @@ struct shrinker {
 
     /* The rest is private. */
     struct shrink_task task;
-    int block;       /* so many items are left out at a time in this round; 0: it guesses */
-    int runs_due;    /* of each part, by the end of this round */
-    int position;    /* of the round's next part */
-    bool has_shrunk; /* in this round */
-    int part_count;
-    struct played_part {
-        struct item_set part;
-        int begun, ended;
-    } played[SHRINKER_PARTS_MAX]; /* the latest; no more may be played at once */
+    int block_size;    /* so many items are left out at a time in this round; 0: it guesses */
+    int runs_required; /* of each part, by the end of this round */
+    int position;      /* of the round's next part */
+    bool has_shrunk;   /* in this round */
+    int candidate_count;
+    struct shrink_candidate {
+        struct item_set subset;
+        int started, ended;
+    } candidates[SHRINKER_CANDIDATES_MAX]; /* the latest; no more may be played at once */
 };
 
-void shrinker_begin(struct shrinker *self, struct shrink_task task);
+void shrinker_init(struct shrinker *self, struct shrink_task task);
 /* Hands out a part to play.  False: there is none, at least until the next result. */
-bool shrinker_next(struct shrinker *self, struct item_set *part);
+bool shrinker_next(struct shrinker *self, struct item_set *subset);
 /* Takes the result of a part that was handed out.  Returns true if that is the best one now. */
-bool shrinker_result(struct shrinker *self, struct item_set part, bool has_failed);
+bool shrinker_report(struct shrinker *self, struct item_set subset, bool has_failed);
 
 /* Can this part still become the best?  If not, its run may be dropped without a result. */
-bool shrinker_wants(const struct shrinker *self, struct item_set part);
+bool shrinker_can_improve(const struct shrinker *self, struct item_set subset);
 /* Is each item of the best part known to be needed? */
 bool shrinker_is_done(const struct shrinker *self);

@@ -14,7 +14,7 @@ const struct sometimes_row sometimes_table[SOMETIMES_COUNT] = { SOMETIMES(X) };
 #undef X
 
 /* Marks the situation as seen if it has happened.  A mark is never taken back. */
-static void saw(struct sometimes *self, enum sometimes_kind kind, bool happened) {
+static void mark_seen(struct sometimes *self, enum sometimes_kind kind, bool happened) {
     self->seen |= (uint64_t)happened << kind;
 }
 
@@ -22,17 +22,17 @@ static void saw(struct sometimes *self, enum sometimes_kind kind, bool happened)
  * that gave up or had to raise its term, or two candidates at once. */
 static void on_role(struct sometimes *self, const struct state *before, const struct event *event) {
     if (event->role == ROLE_FOLLOWER)
-        self->kept = set_without(self->kept, event->node);
-    if (event->why == WHY_LEASE_ENDED) {
-        saw(self, SOMETIMES_MINORITY,
-            !state_is_quorum(before, cuts_mutual(&before->cuts, event->node)));
+        self->leading_since_cut = set_without(self->leading_since_cut, event->node);
+    if (event->reason == REASON_LEASE_EXPIRED) {
+        mark_seen(self, SOMETIMES_MINORITY,
+                  !state_is_quorum(before, cuts_mutual(&before->cuts, event->node)));
     }
 
-    saw(self, SOMETIMES_NEVER_LED, event->why == WHY_NEVER_LED);
-    saw(self, SOMETIMES_TERM_NEEDED, event->why == WHY_TERM_NEEDED);
+    mark_seen(self, SOMETIMES_NEVER_LED, event->reason == REASON_CANDIDATE_TIMEOUT);
+    mark_seen(self, SOMETIMES_TERM_NEEDED, event->reason == REASON_TERM_NEEDED);
     for (uint8_t other = 0; other < before->elect.nodes && event->role == ROLE_CANDIDATE; other++) {
-        saw(self, SOMETIMES_TWO_CANDIDATES,
-            other != event->node && before->node[other].role == ROLE_CANDIDATE);
+        mark_seen(self, SOMETIMES_TWO_CANDIDATES,
+                  other != event->node && before->node[other].role == ROLE_CANDIDATE);
     }
 }
 
@@ -50,17 +50,19 @@ static bool has_one_way_link(const struct cuts *cuts) {
 static void on_lease(struct sometimes *self, const struct state *before,
                      const struct event *event) {
     const uint8_t nodes = before->elect.nodes, votes = set_count(event->votes);
-    const bool is_election = !before->node[event->node].led;
-    saw(self, SOMETIMES_NODE_DOWN, is_election && !set_equal(state_live(before), set_all(nodes)));
-    saw(self, SOMETIMES_TWO_ROLES,
-        !set_is_empty(set_without(state_lapsed(before, event->t_us), event->node)));
+    const bool is_election = !before->node[event->node].has_led;
+    mark_seen(self, SOMETIMES_NODE_DOWN,
+              is_election && !set_equal(state_live(before), set_all(nodes)));
+    mark_seen(self, SOMETIMES_TWO_ROLES,
+              !set_is_empty(set_without(state_expired_leaders(before, event->t_us), event->node)));
 
     /* It still leads although its lease from before the cuts is over. */
-    saw(self, SOMETIMES_HALF_CONNECTED,
-        set_has(self->kept, event->node) && has_one_way_link(&before->cuts) &&
-            event->t_us > self->cut_us + before->elect.timers.lease_us);
-    saw(self, SOMETIMES_BARE_QUORUM, votes < nodes && votes == state_quorum_size(before));
-    saw(self, SOMETIMES_FAST_AND_SLOW, !set_is_empty(self->fast) && !set_is_empty(self->slow));
+    mark_seen(self, SOMETIMES_HALF_CONNECTED,
+              set_has(self->leading_since_cut, event->node) && has_one_way_link(&before->cuts) &&
+                  event->t_us > self->cut_us + before->elect.timers.lease_us);
+    mark_seen(self, SOMETIMES_BARE_QUORUM, votes < nodes && votes == state_quorum_size(before));
+    mark_seen(self, SOMETIMES_FAST_AND_SLOW,
+              !set_is_empty(self->fast) && !set_is_empty(self->slow));
 }
 
 /* Notes a message that arrives after a later one of its link (ids rise in the order of sending),
@@ -68,7 +70,7 @@ static void on_lease(struct sometimes *self, const struct state *before,
 static void on_deliver(struct sometimes *self, const struct event *event) {
     uint64_t *max = &self->delivered_max[event->from][event->to];
     if (event->id < *max)
-        saw(self, SOMETIMES_OVERTAKEN, true);
+        mark_seen(self, SOMETIMES_OVERTAKEN, true);
     else
         *max = event->id;
 
@@ -79,7 +81,7 @@ static void on_deliver(struct sometimes *self, const struct event *event) {
 
     const struct sometimes_copy *other = &self->copy[copy->other % SOMETIMES_COPIES_MAX];
     copy->delivered = true;
-    saw(self, SOMETIMES_DUPLICATE, other->id == copy->other && other->delivered);
+    mark_seen(self, SOMETIMES_DUPLICATE, other->id == copy->other && other->delivered);
 }
 
 /* Remembers who led when links last changed, and which clocks run fast or slow, for on_lease(). */
@@ -87,19 +89,19 @@ static void on_command(struct sometimes *self, const struct state *before,
                        const struct event *event) {
     const struct command *command = &event->command;
     if (command_changes_cuts(command)) {
-        self->kept = state_claimants(before);
+        self->leading_since_cut = state_claimants(before);
         self->cut_us = event->t_us;
     }
 
     if (command->kind != COMMAND_DRIFT)
         return;
 
-    self->fast = set_minus(self->fast, command->who);
-    self->slow = set_minus(self->slow, command->who);
+    self->fast = set_minus(self->fast, command->nodes);
+    self->slow = set_minus(self->slow, command->nodes);
     if (command->drift_ppm > 0)
-        self->fast = set_or(self->fast, command->who);
+        self->fast = set_union(self->fast, command->nodes);
     if (command->drift_ppm < 0)
-        self->slow = set_or(self->slow, command->who);
+        self->slow = set_union(self->slow, command->nodes);
 }
 
 void sometimes_event(struct sometimes *self, const struct state *before,
@@ -107,8 +109,8 @@ void sometimes_event(struct sometimes *self, const struct state *before,
     const uint8_t node = event->node;
     switch (event->kind) {
     case EVENT_STOP:
-        self->kept = set_without(self->kept, node);
-        saw(self, SOMETIMES_ALL_DOWN, set_is_empty(set_without(state_live(before), node)));
+        self->leading_since_cut = set_without(self->leading_since_cut, node);
+        mark_seen(self, SOMETIMES_ALL_DOWN, set_is_empty(set_without(state_live(before), node)));
         break;
     case EVENT_LEADER_WRITE:
         self->leader_write_us = event->t_us;
@@ -116,18 +118,19 @@ void sometimes_event(struct sometimes *self, const struct state *before,
         break;
     case EVENT_PAUSE:
         /* It froze in the very instant in which it began a write to the shared resource. */
-        saw(self, SOMETIMES_BEFORE_WRITE,
-            set_has(self->leader_write_node, node) && event->t_us == self->leader_write_us);
+        mark_seen(self, SOMETIMES_BEFORE_WRITE,
+                  set_has(self->leader_write_node, node) && event->t_us == self->leader_write_us);
         break;
     case EVENT_RESUME:
-        saw(self, SOMETIMES_RESUMED_LATE, set_has(state_lapsed(before, event->t_us), node));
+        mark_seen(self, SOMETIMES_RESUMED_LATE,
+                  set_has(state_expired_leaders(before, event->t_us), node));
         break;
     case EVENT_SEND:
         /* A node passes a release on without being freed by it.  If it follows the release's
          * origin all the same, then it does so in a later term. */
-        if (event->why == WHY_NOT_ITS_LEADER) {
-            saw(self, SOMETIMES_LATE_RELEASE,
-                state_acknowledged(before, event->from, event->t_us) == event->origin);
+        if (event->reason == REASON_NO_VOTE_TO_RELEASE) {
+            mark_seen(self, SOMETIMES_LATE_RELEASE,
+                      state_accepted_leader(before, event->from, event->t_us) == event->origin);
         }
         if (event->copy_of == 0)
             break;
@@ -137,30 +140,32 @@ void sometimes_event(struct sometimes *self, const struct state *before,
             (struct sometimes_copy){ .id = event->copy_of, .other = event->id };
         break;
     case EVENT_DROP:
-        saw(self, SOMETIMES_LOST_ON_CUT, event->reason == DROP_PARTITION);
-        saw(self, SOMETIMES_LOST, event->reason == DROP_LOSS);
+        mark_seen(self, SOMETIMES_LOST_ON_CUT, event->drop_reason == DROP_PARTITION);
+        mark_seen(self, SOMETIMES_LOST, event->drop_reason == DROP_LOSS);
         /* These two are discarded on purpose, in favour of a newer message or a better
          * candidate. */
-        saw(self, SOMETIMES_SUPERSEDED, event->reason == DROP_SUPERSEDED);
-        saw(self, SOMETIMES_EXTINCT, event->reason == DROP_WORSE);
+        mark_seen(self, SOMETIMES_SUPERSEDED, event->drop_reason == DROP_SUPERSEDED);
+        mark_seen(self, SOMETIMES_EXTINCT, event->drop_reason == DROP_LOWER_PRIORITY);
         /* the reasons from this one on are those of a message that has returned to its origin */
-        saw(self, SOMETIMES_RETURNED_UNUSED, event->reason >= DROP_NOT_FOLLOWER);
+        mark_seen(self, SOMETIMES_RETURNED_UNUSED, event->drop_reason >= DROP_NOT_FOLLOWER);
         break;
     case EVENT_MEMBERSHIP:
-        saw(self, SOMETIMES_LIST_QUEUED, !set_is_empty(set_or(event->joining, event->leaving)));
-        saw(self, SOMETIMES_LIST_EMPTY, set_is_empty(event->members));
-        saw(self, SOMETIMES_LIST_JOIN, !set_is_empty(set_minus(event->members, before->members)));
+        mark_seen(self, SOMETIMES_LIST_QUEUED,
+                  !set_is_empty(set_union(event->joining, event->leaving)));
+        mark_seen(self, SOMETIMES_LIST_EMPTY, set_is_empty(event->members));
+        mark_seen(self, SOMETIMES_LIST_JOIN,
+                  !set_is_empty(set_minus(event->members, before->members)));
         break;
     case EVENT_SKIP:
         /* A node was skipped for not acknowledging a hop in time, although it runs. */
-        saw(self, SOMETIMES_SKIPPED_LIVE, set_has(state_awake(before), event->skipped));
+        mark_seen(self, SOMETIMES_SKIPPED_LIVE, set_has(state_running(before), event->skipped));
         break;
     case EVENT_WRITE:
         /* The shared resource refuses a write if it has seen a higher term. */
-        saw(self, SOMETIMES_LATE_WRITE, !event->accepted);
+        mark_seen(self, SOMETIMES_LATE_WRITE, !event->accepted);
         break;
     case EVENT_RELEASE:
-        saw(self, SOMETIMES_RESIGNED, true);
+        mark_seen(self, SOMETIMES_RESIGNED, true);
         break;
     case EVENT_ROLE:
         on_role(self, before, event);

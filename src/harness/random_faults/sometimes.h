@@ -56,7 +56,7 @@ enum sometimes_kind {
 _Static_assert(SOMETIMES_COUNT <= 64, "`seen` has a bit for each");
 
 extern const struct sometimes_row {
-    const char *help;
+    const char *description;
     int policies;
 } sometimes_table[SOMETIMES_COUNT];
 
@@ -66,7 +66,7 @@ enum { SOMETIMES_COPIES_MAX = 256 };
 struct sometimes {
     uint64_t seen;                                /* a bit for each enum sometimes_kind */
     struct node_set fast, slow;                   /* clocks */
-    struct node_set kept;                         /* have led ever since … */
+    struct node_set leading_since_cut;            /* have led ever since … */
     int64_t cut_us;                               /* … links were last cut or healed */
     uint64_t delivered_max[NODES_MAX][NODES_MAX]; /* the highest id */
     struct sometimes_copy {

@@ -13,7 +13,7 @@
 #include "core/trace/state.h"
 
 /* It begins all zero. */
-struct moments {
+struct triggers {
     bool has_stored;           /* some node, ever */
     struct node_set leading;   /* have the role of leader */
     struct node_set resigning; /* of those, the ones that were asked to give it up */
@@ -21,19 +21,19 @@ struct moments {
         bool by_timer, by_message; /* what it answers; neither: a command, or its start */
         bool stores, renews, changes_term, is_elected, steps_down;
         uint32_t sends;
-        uint32_t term;    /* the last one that it reported */
-        unsigned moments; /* of its steps before this one: a bit for each enum fault_moment */
+        uint32_t term;     /* the last one that it reported */
+        unsigned triggers; /* of its steps before this one: a bit for each enum fault_trigger */
     } node[NODES_MAX];
 };
 
 /* Takes the next event, with the state that includes it.  Returns whether it is part of a step. */
-bool moments_event(struct moments *self, const struct state *state, const struct event *event);
+bool triggers_on_event(struct triggers *self, const struct state *state, const struct event *event);
 
-/* Returns the nodes that have taken such a step since the last moments_take().  No step may be
+/* Returns the nodes that have taken such a step since the last triggers_consume().  No step may be
  * unfinished. */
-struct node_set moments_nodes(struct moments *self, const struct state *state,
-                              enum fault_moment moment);
+struct node_set triggers_matching_nodes(struct triggers *self, const struct state *state,
+                                        enum fault_trigger trigger);
 
 /* Does the same, and then forgets all steps. */
-struct node_set moments_take(struct moments *self, const struct state *state,
-                             enum fault_moment moment);
+struct node_set triggers_consume(struct triggers *self, const struct state *state,
+                                 enum fault_trigger trigger);

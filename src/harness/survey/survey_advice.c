@@ -25,8 +25,8 @@ enum { EXITS_NOTABLE = 3, REGULAR_MOVES_MIN = 3 };
 #define LEASE_ADVICE "give the lock a lease, and let the waiting copies ask for it again"
 #define TIMEOUT_ADVICE "give the client a timeout below the lease"
 
-static void advise(struct advice *out, const char *remedy) {
-    text_addf(&out->remedies, "%s\n", remedy);
+static void advise(struct advice *out, const char *recommendation) {
+    text_addf(&out->recommendations, "%s\n", recommendation);
 }
 
 /* ---- evidence ---- */
@@ -54,23 +54,24 @@ static int64_t takeover_us(const struct survey_row *row) {
 struct advice_wait {
     uint8_t node; /* NODE_NONE: there was none */
     int64_t length_us;
-    bool goes_on;
+    bool is_ongoing;
 };
 
 /* Returns the longest wait of these copies that has a part between the two times. */
-static struct advice_wait wait_within(const struct survey_row *row, struct node_set copies,
-                                      int64_t from_us, int64_t until_us) {
+static struct advice_wait longest_wait_between(const struct survey_row *row,
+                                               struct node_set instances, int64_t from_us,
+                                               int64_t until_us) {
     struct advice_wait longest = { .node = NODE_NONE };
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        const struct work_copy *copy = &row->service.work.copy[i];
-        const bool goes_on = copy->unanswered_us != TIME_NEVER;
+        const struct work_instance *instance = &row->service.work.instance[i];
+        const bool is_ongoing = instance->store_wait_since_us != TIME_NEVER;
         const struct work_gap wait =
-            goes_on
-                ? (struct work_gap){ copy->unanswered_us, measured_us(row) - copy->unanswered_us }
-                : copy->longest_unanswered;
-        if (set_has(copies, i) && wait.length_us > longest.length_us && wait.from_us <= until_us &&
-            wait.from_us + wait.length_us >= from_us)
-            longest = (struct advice_wait){ i, wait.length_us, goes_on };
+            is_ongoing ? (struct work_gap){ instance->store_wait_since_us,
+                                            measured_us(row) - instance->store_wait_since_us }
+                       : instance->longest_store_wait;
+        if (set_has(instances, i) && wait.length_us > longest.length_us &&
+            wait.from_us <= until_us && wait.from_us + wait.length_us >= from_us)
+            longest = (struct advice_wait){ i, wait.length_us, is_ongoing };
     }
 
     return longest;
@@ -78,27 +79,28 @@ static struct advice_wait wait_within(const struct survey_row *row, struct node_
 
 /* When the fault was over, and the store served again. */
 static int64_t repaired_us(const struct survey_row *row) {
-    return time_max(row->repair_us, row->service.store_away_us);
+    return time_max(row->repair_us, row->service.store_down_us);
 }
 
 /* Returns a wait with whose end an outage has ended that had outlasted the fault. */
-static struct advice_wait wait_behind(const struct survey_row *row, struct work_gap outage) {
+static struct advice_wait wait_causing_outage(const struct survey_row *row,
+                                              struct work_gap outage) {
     const int64_t end_us = outage.from_us + outage.length_us;
     const bool outlasts =
         outage.from_us <= repaired_us(row) && end_us - repaired_us(row) >= NOTABLE_US;
-    struct node_set copies = SET_EMPTY;
+    struct node_set instances = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX && outlasts; i++) {
-        const struct work_gap wait = row->service.work.copy[i].longest_unanswered;
+        const struct work_gap wait = row->service.work.instance[i].longest_store_wait;
         if (wait.from_us + wait.length_us <= end_us + WAIT_LAG_US)
-            copies = set_with(copies, i);
+            instances = set_with(instances, i);
     }
 
-    return wait_within(row, copies, end_us - NOTABLE_US, end_us - NOTABLE_US);
+    return longest_wait_between(row, instances, end_us - NOTABLE_US, end_us - NOTABLE_US);
 }
 
 static void add_wait(struct advice_wait wait, struct advice *out) {
-    text_addf(&out->remarks, "%s %s %s for an answer from the store\n", node_name(wait.node),
-              wait.goes_on ? "has waited" : "waited", summary_time(wait.length_us).data);
+    text_addf(&out->notes, "%s %s %s for an answer from the store\n", node_name(wait.node),
+              wait.is_ongoing ? "has waited" : "waited", summary_time(wait.length_us).data);
 }
 
 /* ---- failures ---- */
@@ -107,31 +109,33 @@ static void add_wait(struct advice_wait wait, struct advice *out) {
 static bool was_affected(const struct survey_row *row, uint8_t node) {
     const char *target = row->plan.fault->survey->target;
     return node == row->phase[PHASE_FAULT].leader &&
-           (target == NULL || text_starts(target, "store"));
+           (target == NULL || text_starts_with(target, "store"));
 }
 
 /* Adds why the old holder of an overlap went on, and what to change. */
 static void explain_overlap(const struct survey_row *row, const struct work_overlap *overlap,
                             struct advice *out) {
     const char *old = node_name(overlap->old_holder);
-    const int64_t told_us = row->service.work.copy[overlap->old_holder].told_us;
-    const bool has_told = told_us > row->fault_us;
-    const bool goes_on = row->service.is_still_split &&
-                         overlap->number == row->service.work.lock[overlap->lock].overlap.number;
+    const int64_t end_reported_us = row->service.work.instance[overlap->old_holder].ended_us;
+    const bool has_reported_end = end_reported_us > row->fault_us;
+    const bool is_ongoing = row->service.is_still_split &&
+                            overlap->number == row->service.work.lock[overlap->lock].overlap.number;
     const struct advice_wait wait =
-        wait_within(row, set_of(overlap->old_holder), overlap->from_us, overlap->until_us);
+        longest_wait_between(row, set_of(overlap->old_holder), overlap->from_us, overlap->until_us);
 
-    if (has_told && overlap->until_us - told_us > NOTABLE_US && !row->service.work.is_belief) {
-        text_addf(&out->remarks, "%s worked on after a line that matches --ends\n", old);
+    if (has_reported_end && overlap->until_us - end_reported_us > NOTABLE_US &&
+        !row->service.work.uses_begin_end) {
+        text_addf(&out->notes, "%s worked on after a line that matches --ends\n", old);
         advise(out, "stop the work itself when the lock is lost");
-    } else if (wait.goes_on || (wait.node != NODE_NONE && !goes_on && !overlap->after_pause)) {
+    } else if (wait.is_ongoing ||
+               (wait.node != NODE_NONE && !is_ongoing && !overlap->after_pause)) {
         add_wait(wait, out);
         advise(out, TIMEOUT_ADVICE
                ", counting the time between two renewals, and stop working when one fails");
     } else if (!row->service.is_store_wiped && !row->service.has_store_moved) {
         /* Such a store might have confirmed the lock to both copies. */
-        if (goes_on && !has_told && overlap->length_us > NOTABLE_US)
-            text_addf(&out->remarks, "%s never noticed that it had lost the lock, or ignored it\n",
+        if (is_ongoing && !has_reported_end && overlap->length_us > NOTABLE_US)
+            text_addf(&out->notes, "%s never noticed that it had lost the lock, or ignored it\n",
                       old);
         advise(out, "check the lock before each batch, and stop working when that fails");
     }
@@ -139,7 +143,7 @@ static void explain_overlap(const struct survey_row *row, const struct work_over
 
 static void describe_split_brain(const struct survey_row *row, struct advice *out) {
     const struct work *work = &row->service.work;
-    const struct work_cost cost = work_cost(work, measured_us(row));
+    const struct work_metrics cost = work_metrics(work, measured_us(row));
     const struct work_overlap *overlap = &cost.worst;
     const bool is_main_part = 2 * overlap->length_us >= cost.split_us;
 
@@ -176,7 +180,7 @@ static void explain_no_failover(const struct survey_row *row, struct advice *out
 
 static void explain_no_recovery(const struct survey_row *row, struct advice *out) {
     const struct advice_wait wait =
-        wait_within(row, set_all(NODES_MAX), measured_us(row), measured_us(row));
+        longest_wait_between(row, set_all(NODES_MAX), measured_us(row), measured_us(row));
 
     if (wait.node != NODE_NONE) {
         add_wait(wait, out);
@@ -187,7 +191,7 @@ static void explain_no_recovery(const struct survey_row *row, struct advice *out
     }
 
     if (row->service.exits >= EXITS_NOTABLE)
-        text_addf(&out->remarks, "the copies exited %u times after the repair%s%s\n",
+        text_addf(&out->notes, "the copies exited %u times after the repair%s%s\n",
                   (unsigned)row->service.exits,
                   row->service.last_output[0] != '\0' ? ", last with: " : "",
                   row->service.last_output);
@@ -216,10 +220,10 @@ static void describe_two_successors(const struct survey_row *row, const struct w
 
 static void describe_long_outage(const struct survey_row *row, int64_t max_downtime_us,
                                  struct advice *out) {
-    const struct advice_wait wait = wait_behind(row, row->service.outage);
+    const struct advice_wait wait = wait_causing_outage(row, row->service.outage);
     text_addf(&out->reason, "no copy worked for %s%s, and --max-downtime is %s",
               summary_time(row->service.outage.length_us).data,
-              row->service.outage.from_us == row->service.store_away_us
+              row->service.outage.from_us == row->service.store_down_us
                   ? " after the store was back"
                   : "",
               summary_time(max_downtime_us).data);
@@ -234,13 +238,13 @@ static void describe_long_outage(const struct survey_row *row, int64_t max_downt
 
 /* ---- remarks on a row that passes ---- */
 
-static void add_slow_return(const struct survey_row *row, struct work_gap outage,
-                            struct advice *out) {
-    const struct advice_wait wait = wait_behind(row, outage);
+static void add_slow_recovery(const struct survey_row *row, struct work_gap outage,
+                              struct advice *out) {
+    const struct advice_wait wait = wait_causing_outage(row, outage);
     if (wait.node == NODE_NONE)
         return;
 
-    text_addf(&out->remarks, "the downtime outlasted the fault by %s\n",
+    text_addf(&out->notes, "the downtime outlasted the fault by %s\n",
               summary_time(outage.from_us + outage.length_us - repaired_us(row)).data);
     add_wait(wait, out);
     advise(out, "give the client a timeout, since TCP tries less and less often");
@@ -253,10 +257,10 @@ static bool is_shutdown_like_crash(const struct survey_row *row) {
 }
 
 static void describe_pass(const struct survey_row *row, struct advice *out) {
-    const struct work_cost cost = work_cost(&row->service.work, measured_us(row));
+    const struct work_metrics cost = work_metrics(&row->service.work, measured_us(row));
     if (cost.worst.number > 0) {
-        work_describe_overlap(&row->service.work, &cost.worst, &out->remarks);
-        text_add(&out->remarks, cost.worst.after_pause ? "\n" : ", which --overlap allows\n");
+        work_describe_overlap(&row->service.work, &cost.worst, &out->notes);
+        text_add(&out->notes, cost.worst.after_pause ? "\n" : ", which --overlap allows\n");
         if (work_needs_fencing(&row->service.work, &cost.worst))
             advise(out, WORK_FENCING_ADVICE);
     }
@@ -264,29 +268,29 @@ static void describe_pass(const struct survey_row *row, struct advice *out) {
     if (is_shutdown_like_crash(row))
         advise(out, "for a quicker handover, see that the service releases the lock on SIGTERM");
 
-    add_slow_return(row, cost.longest, out);
+    add_slow_recovery(row, cost.longest, out);
 }
 
 /* ---- all of it ---- */
 
-static void describe_tokens(const struct system_state *ended, struct advice *out) {
-    tokens_describe_wrong(&ended->tokens, &ended->work,
-                          out->reason.length > 0 ? &out->remarks : &out->reason);
-    text_add_char(&out->remarks, '\n');
-    tokens_describe_late(&ended->tokens, &ended->work, &out->remarks);
-    text_add_char(&out->remarks, '\n');
+static void describe_tokens(const struct system_state *final_state, struct advice *out) {
+    tokens_describe_wrong(&final_state->tokens, &final_state->work,
+                          out->reason.length > 0 ? &out->notes : &out->reason);
+    text_add_char(&out->notes, '\n');
+    tokens_describe_late(&final_state->tokens, &final_state->work, &out->notes);
+    text_add_char(&out->notes, '\n');
 }
 
 /* Tells what had happened to the store in a row that fails. */
-static void describe_store(const struct survey_row *row, const struct system_state *ended,
+static void describe_store(const struct survey_row *row, const struct system_state *final_state,
                            struct advice *out) {
-    const bool has_lost_writes = ended->writes.lost > 0;
+    const bool has_lost_writes = final_state->writes.lost > 0;
     if (row->service.is_store_wiped)
-        text_add(&out->remarks, "the store had lost all its data\n");
+        text_add(&out->notes, "the store had lost all its data\n");
     else if (row->service.has_store_moved)
-        text_add(&out->remarks, "the store had changed its leader\n");
+        text_add(&out->notes, "the store had changed its leader\n");
 
-    if (ended->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
+    if (final_state->tokens.wrong.number > 0 && (row->service.is_store_wiped || has_lost_writes))
         advise(out, "take the tokens from a counter that outlasts a loss of the store's data");
     if (row->service.has_split_brain && row->service.has_store_moved && has_lost_writes &&
         !row->service.is_store_wiped)
@@ -305,10 +309,10 @@ static void describe_moves(const struct survey_row *row, struct advice *out) {
         moves->count >= REGULAR_MOVES_MIN && moves->longest_us <= moves->shortest_us * 3 / 2;
 
     if (is_regular)
-        text_addf(&out->remarks, "the lock moved every %s without any fault\n",
+        text_addf(&out->notes, "the lock moved every %s without any fault\n",
                   summary_time((moves->shortest_us + moves->longest_us) / 2).data);
     else if (moves->count > 0)
-        text_addf(&out->remarks, "the lock moved %u time%s without any fault\n",
+        text_addf(&out->notes, "the lock moved %u time%s without any fault\n",
                   (unsigned)moves->count, plural(moves->count));
 
     /* It was taken, again and again, from a holder that went on working. */
@@ -317,7 +321,7 @@ static void describe_moves(const struct survey_row *row, struct advice *out) {
         advise(out, "see that the holder's renewal extends the lease");
 }
 
-void advice_describe(const struct survey_row *row, const struct system_state *ended,
+void advice_describe(const struct survey_row *row, const struct system_state *final_state,
                      enum property violated, int64_t max_downtime_us, struct advice *out) {
     const enum survey_phase missed = survey_row_missed_phase(row);
     describe_moves(row, out);
@@ -326,23 +330,23 @@ void advice_describe(const struct survey_row *row, const struct system_state *en
 
     if (violated != PROPERTY_COUNT && row->service.has_split_brain)
         describe_split_brain(row, out);
-    else if (violated == PROPERTY_S2 && survey_row_has_last_step(row))
-        describe_two_successors(row, &ended->work, out);
+    else if (violated == PROPERTY_SINGLE_LEADER && survey_row_has_last_step(row))
+        describe_two_successors(row, &final_state->work, out);
     else if (missed == PHASE_FAILOVER)
         explain_no_failover(row, out);
     else if (missed == PHASE_RECOVERY && row->phase[missed].gap != GAP_STORE)
         explain_no_recovery(row, out);
     else if (missed == PHASE_LAST_STEP)
         explain_no_successor(row, out);
-    else if (violated == PROPERTY_O1 && !survey_row_has_last_step(row))
+    else if (violated == PROPERTY_DOWNTIME_LIMIT && !survey_row_has_last_step(row))
         describe_long_outage(row, max_downtime_us, out);
     else if (missed == SURVEY_PHASES && violated == PROPERTY_COUNT)
         describe_pass(row, out);
 
-    if (has_dropped_job(row, &ended->jobs.first_failure))
+    if (has_dropped_job(row, &final_state->jobs.first_failure))
         advise(out, "on SIGTERM, finish the running job or hand it back");
 
-    describe_tokens(ended, out);
+    describe_tokens(final_state, out);
     if (out->reason.length > 0)
-        describe_store(row, ended, out);
+        describe_store(row, final_state, out);
 }

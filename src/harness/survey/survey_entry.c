@@ -34,20 +34,20 @@
 
 #define OTHER_OUTAGES_NOTABLE_US (5 * US_PER_S)
 enum {
-    WORDS_BYTES = 4000,
+    DESCRIPTION_BYTES = 4000,
     ELECTIONS_USUAL = 2, /* one for the fault, and one for its end */
 };
 
 /* ---- what the fault has done ---- */
 
 static bool has_cut_link(const struct survey_row *row) {
-    return row->plan.fault->survey->course == COURSE_EACH_LINK && row->fault_us != TIME_NEVER;
+    return row->plan.fault->survey->sequence == SEQUENCE_EACH_LINK && row->fault_us != TIME_NEVER;
 }
 
 static void describe_link(const struct survey_row *row, struct text *out) {
     const struct survey_link_end *end = row->link.end;
-    text_addf(out, "%s (%s) and %s (%s)", node_name(end[0].node), end[0].part,
-              node_name(end[1].node), end[1].part);
+    text_addf(out, "%s (%s) and %s (%s)", node_name(end[0].node), end[0].role,
+              node_name(end[1].node), end[1].role);
 }
 
 static void describe_details(const struct survey_row *row, struct text *out) {
@@ -77,7 +77,7 @@ static void describe_details(const struct survey_row *row, struct text *out) {
 static void add_label(struct results *results, const struct survey_row *row, struct entry *entry) {
     const struct survey_link_end *end = row->link.end;
     const char *procedure = row->procedure.action.data;
-    struct text label = text_local(WORDS_BYTES);
+    struct text label = text_local(DESCRIPTION_BYTES);
 
     if (has_cut_link(row))
         text_addf(&label, "%s%s-%s", node_name(end[0].node),
@@ -95,10 +95,11 @@ static void add_label(struct results *results, const struct survey_row *row, str
 
 /* Returns 0 for a fault that is over at once, or that the system may end by itself. */
 static int64_t held_us(const struct survey_row *row) {
-    const struct fault_form *fault = row->plan.fault;
-    const enum survey_course course = fault->survey->course;
-    if ((course != COURSE_LASTING && course != COURSE_EACH_LINK && course != COURSE_MIXED) ||
-        row->is_rolling || (fault->traits & TRAIT_MAY_HEAL) != 0 ||
+    const struct fault_template *fault = row->plan.fault;
+    const enum survey_sequence course = fault->survey->sequence;
+    if ((course != SEQUENCE_FAILOVER && course != SEQUENCE_EACH_LINK &&
+         course != SEQUENCE_MIXED_VERSIONS) ||
+        row->is_rolling || (fault->traits & TRAIT_MAY_SELF_HEAL) != 0 ||
         survey_fault_repair(fault)[0] == '\0' || row->repair_us == TIME_NEVER)
         return 0;
 
@@ -106,7 +107,7 @@ static int64_t held_us(const struct survey_row *row) {
 }
 
 static void describe_jobs(const struct campaign_run *run, struct text *out) {
-    const struct jobs jobs = jobs_at(&system_state(&run->result.account)->jobs, run->result.end_us);
+    const struct jobs jobs = jobs_at(&system_state(&run->result.details)->jobs, run->result.end_us);
     text_add_char(out, '\n');
     jobs_describe(&jobs, out);
 }
@@ -116,7 +117,7 @@ static void write_facts(const void *context, struct writer *out) {
     evidence_write_json(row, out);
 
     if (has_cut_link(row)) {
-        struct text link = text_local(WORDS_BYTES);
+        struct text link = text_local(DESCRIPTION_BYTES);
         describe_link(row, &link);
         writer_put(out, "link", link.data);
     }
@@ -129,24 +130,24 @@ static int64_t lost_before_us(const struct survey_row *row, const struct writes 
     if (row->fault_us == TIME_NEVER || writes->past.until_us >= row->fault_us)
         return 0;
 
-    return writes_cost(writes, 0, row->fault_us).paused_us - row->down_before_us;
+    return writes_metrics(writes, 0, row->fault_us).downtime_us - row->down_before_us;
 }
 
 /* Writes what the numbers do not show: a leader that lingered, and the most important other thing.
  */
-static void describe_hidden(const struct campaign_run *run, struct text *out) {
-    const struct survey_row *row = run->own;
+static void describe_side_effects(const struct campaign_run *run, struct text *out) {
+    const struct survey_row *row = run->private_data;
     const struct summary *summary = &run->result.verdict.summary;
-    const int64_t before_us = lost_before_us(row, &system_state(&run->result.account)->writes);
+    const int64_t before_us = lost_before_us(row, &system_state(&run->result.details)->writes);
     const bool has_split = summary->split_brain_us > 0;
 
-    if (!has_split && summary_hides_claims(summary)) {
+    if (!has_split && summary_has_excess_claims(summary)) {
         summary_describe_claims(summary, out);
         text_add_char(out, '\n');
     }
 
-    if (run->result.account.hint[0] != '\0')
-        text_addf(out, "%s", run->result.account.hint);
+    if (run->result.details.hint[0] != '\0')
+        text_addf(out, "%s", run->result.details.hint);
     else if (!has_split && summary->counts_writes && client_summary(summary)->stale_reads > 0)
         summary_describe_stale(summary, out);
     else if (2 * row->down_before_us > row->fault_us - row->phase[PHASE_BASELINE].from_us)
@@ -156,57 +157,57 @@ static void describe_hidden(const struct campaign_run *run, struct text *out) {
                   short_seconds(before_us).data);
     else if (row->elections > ELECTIONS_USUAL && !row->is_rolling)
         text_addf(out, "a leader was elected %d times", (int)row->elections);
-    else if (summary->downtime_us > summary->longest.length_us + OTHER_OUTAGES_NOTABLE_US)
+    else if (summary->downtime_us > summary->longest_outage.length_us + OTHER_OUTAGES_NOTABLE_US)
         text_addf(out, "there were several outages, the longest of %s",
-                  short_seconds(summary->longest.length_us).data);
+                  short_seconds(summary->longest_outage.length_us).data);
 }
 
 static void describe_versions(const struct campaign_run *run, struct text *out) {
-    const struct survey_row *row = run->own;
+    const struct survey_row *row = run->private_data;
     if (!survey_upgrades(row->plan.fault->survey) || set_is_empty(row->restarted))
         return;
 
     text_add(out, "at the end: ");
-    versions_describe(system_state(&run->result.account)->settings.version, out);
+    versions_describe(system_state(&run->result.details)->settings.version, out);
     text_add_char(out, '\n');
 }
 
 static void describe_system(const struct campaign_run *run, struct entry *entry,
-                            struct advice *words) {
+                            struct advice *advice) {
     const enum property violated = entry->exit == EXIT_VIOLATED && run->result.has_started
                                        ? run->result.property
                                        : PROPERTY_COUNT;
-    if (violated == PROPERTY_W1 && entry->summary.lost_writes > 0)
-        entry->figure[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
-    if (violated == PROPERTY_S2 && entry->summary.split_brain_us > 0)
-        entry->figure[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
-    const bool is_by_app =
-        violated == PROPERTY_A1 ||
-        (entry->summary.app.has_jobs && (violated == PROPERTY_J1 || violated == PROPERTY_J2));
+    if (violated == PROPERTY_DURABILITY && entry->summary.lost_writes > 0)
+        entry->metric[SURVEY_FAILED_BY] = SUMMARY_LOST_WRITES;
+    if (violated == PROPERTY_SINGLE_LEADER && entry->summary.split_brain_us > 0)
+        entry->metric[SURVEY_FAILED_BY] = SUMMARY_SPLIT_BRAIN;
+    const bool is_by_app = violated == PROPERTY_APPLICATION ||
+                           (entry->summary.app.has_jobs && (violated == PROPERTY_AT_MOST_ONCE ||
+                                                            violated == PROPERTY_AT_LEAST_ONCE));
     if (is_by_app)
-        entry->figure[SURVEY_FAILED_BY] = SURVEY_BY_APP;
+        entry->metric[SURVEY_FAILED_BY] = SURVEY_BY_APP;
 
     /* What holds an application up is worth knowing even if the row passes. */
     const bool is_advice =
-        is_by_app || (entry->exit == EXIT_HOLDS && entry->summary.app.is_measured);
-    run_explain(run, is_advice ? &words->remedies : &words->remarks);
-    summary_describe_mishaps(&entry->summary, "", &words->remarks);
-    describe_versions(run, &words->remarks);
-    describe_hidden(run, &words->remarks);
-    run_remedy(run, &words->remedies);
-    text_add_char(&words->remedies, '\n');
+        is_by_app || (entry->exit == EXIT_PASS && entry->summary.app.is_measured);
+    run_explain(run, is_advice ? &advice->recommendations : &advice->notes);
+    summary_describe_client_anomalies(&entry->summary, "", &advice->notes);
+    describe_versions(run, &advice->notes);
+    describe_side_effects(run, &advice->notes);
+    run_describe_advice(run, &advice->recommendations);
+    text_add_char(&advice->recommendations, '\n');
 }
 
 /* ---- a service ---- */
 
 static void describe_service(const struct campaign_run *run, const struct entry *entry,
-                             struct advice *words) {
-    advice_describe(run->own, system_state(&run->result.account), run->result.property,
-                    run->spec.header.max_downtime_us, words);
-    if (entry->exit != EXIT_HOLDS)
-        describe_jobs(run, &words->remarks);
-    if (entry->cause == CAUSE_BUSY_MACHINE && words->reason.length > 0)
-        text_add(&words->reason, ", but waiting for a core can explain that");
+                             struct advice *advice) {
+    advice_describe(run->private_data, system_state(&run->result.details), run->result.property,
+                    run->spec.header.max_downtime_us, advice);
+    if (entry->exit != EXIT_PASS)
+        describe_jobs(run, &advice->notes);
+    if (entry->cause == CAUSE_BUSY_MACHINE && advice->reason.length > 0)
+        text_add(&advice->reason, ", but waiting for a core can explain that");
 }
 
 /* ---- both ---- */
@@ -223,35 +224,36 @@ static void mark_lower_bounds(struct summary *summary, const struct phase_eviden
 
 /* The times of a row leave out its last step and the final read of a store, but what these find
  * lost or repeated counts. */
-static void take_numbers(const struct survey_row *row, struct entry *entry) {
+static void set_metrics(const struct survey_row *row, struct entry *entry) {
     struct summary *summary = &entry->summary;
     if (survey_row_has_last_step(row) ||
         (survey_row_is_of_service(row) && row->service.closed_us > 0)) {
-        const struct summary whole = *summary;
+        const struct summary full_run = *summary;
         *summary = row->summary;
-        summary->lost_writes = whole.lost_writes;
+        summary->lost_writes = full_run.lost_writes;
         summary->machine_busy |= entry->cause == CAUSE_BUSY_MACHINE;
-        if (entry->exit != EXIT_HOLDS)
-            summary->jobs = whole.jobs;
-        entry->figure[SURVEY_LAST_STEP_US] = survey_row_last_step_us(row);
+        if (entry->exit != EXIT_PASS)
+            summary->jobs = full_run.jobs;
+        entry->metric[SURVEY_LAST_STEP_US] = survey_row_last_step_us(row);
     }
 
     entry->fault_us = held_us(row);
-    entry->figure[SURVEY_OUTAGE_US] =
-        summary->app.is_measured ? summary->app.worst_us : summary->longest.length_us;
+    entry->metric[SURVEY_OUTAGE_US] =
+        summary->app.is_measured ? summary->app.worst_us : summary->longest_outage.length_us;
 
     const struct phase_evidence *failover = &row->phase[PHASE_FAILOVER];
     const struct fault_survey *fault = row->plan.fault->survey;
     if (row->was_down_at_repair || (failover->gap != GAP_NONE && failover->gap != GAP_APP))
         mark_lower_bounds(summary, failover, row->was_down_at_repair);
     if (entry->has_store && row->repair_us != TIME_NEVER &&
-        (failover->gap == GAP_STORE || (fault->is_total && fault->course == COURSE_LASTING)))
+        (failover->gap == GAP_STORE ||
+         (fault->is_total_outage && fault->sequence == SEQUENCE_FAILOVER)))
         mark_lower_bounds(&entry->store, failover, entry->store.downtime_us > 0);
 }
 
 /* The worst missed phase is the reason, unless a property was violated.  The others are remarks. */
-static void describe_missed_phases(const struct campaign_run *run, struct advice *words) {
-    const struct survey_row *row = run->own;
+static void describe_missed_phases(const struct campaign_run *run, struct advice *advice) {
+    const struct survey_row *row = run->private_data;
     for (enum survey_phase phase = 0; phase < SURVEY_PHASES; phase++) {
         const enum phase_gap gap = row->phase[phase].gap;
         if (gap == GAP_NONE || gap == GAP_SAFETY || gap == GAP_APP)
@@ -259,95 +261,95 @@ static void describe_missed_phases(const struct campaign_run *run, struct advice
 
         const bool is_reason =
             run->result.property == PROPERTY_COUNT && phase == survey_row_missed_phase(row);
-        evidence_describe(row, phase, is_reason ? &words->reason : &words->remarks);
-        text_add_char(&words->remarks, '\n');
+        evidence_describe(row, phase, is_reason ? &advice->reason : &advice->notes);
+        text_add_char(&advice->notes, '\n');
         if (is_reason)
-            evidence_advise(row, phase, &words->remedies);
+            evidence_advise(row, phase, &advice->recommendations);
     }
 }
 
 static void describe_run(const struct campaign_run *run, struct entry *entry,
-                         struct advice *words) {
-    const struct survey_row *row = run->own;
-    take_numbers(row, entry);
-    describe_missed_phases(run, words);
-    evidence_describe_calls(row, &words->remarks);
+                         struct advice *advice) {
+    const struct survey_row *row = run->private_data;
+    set_metrics(row, entry);
+    describe_missed_phases(run, advice);
+    evidence_describe_calls(row, &advice->notes);
 
-    entry->is_skipped =
-        entry->exit == EXIT_HOLDS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
+    entry->is_skipped = entry->exit == EXIT_PASS && row->phase[PHASE_FAULT].result == PHASE_SKIPPED;
     if (entry->is_skipped)
-        evidence_describe(row, PHASE_FAULT, &words->reason);
-    if (row->was_forced_down && row->plan.fault->survey->course != COURSE_NO_FAULT)
-        text_addf(&words->remarks, "the shutdown of %s took over %s, and was ended by force\n",
+        evidence_describe(row, PHASE_FAULT, &advice->reason);
+    if (row->was_forced_down && row->plan.fault->survey->sequence != SEQUENCE_NO_FAULT)
+        text_addf(&advice->notes, "the shutdown of %s took over %s, and was ended by force\n",
                   short_names(row->targets).data, summary_time(SURVEY_GRACE_US).data);
 
-    summary_describe_mishaps(&entry->store, "in the store, ", &words->remarks);
+    summary_describe_client_anomalies(&entry->store, "in the store, ", &advice->notes);
     if (!survey_row_is_of_service(row))
-        describe_system(run, entry, words);
+        describe_system(run, entry, advice);
     else if (row->service.closed_us > 0 && !entry->is_skipped)
-        describe_service(run, entry, words);
+        describe_service(run, entry, advice);
 
-    if (entry->exit != EXIT_HOLDS && run->result.has_started && row->fault_us == TIME_NEVER)
-        entry->figure[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
+    if (entry->exit != EXIT_PASS && run->result.has_started && row->fault_us == TIME_NEVER)
+        entry->metric[SURVEY_FAILED_BY] = SURVEY_BEFORE_FAULT;
     if (entry->cause == CAUSE_GAVE_UP && survey_row_missed_phase(row) == SURVEY_PHASES)
-        text_add(&words->remedies, SURVEY_PATIENCE_ADVICE "\n");
+        text_add(&advice->recommendations, SURVEY_TIMEOUT_ADVICE "\n");
 }
 
 /* The run's own remarks become details. */
-static void replace_words(struct results *results, const struct campaign_run *run,
-                          struct entry *entry) {
-    const struct survey_row *row = run->own;
-    struct advice words = { text_local(WORDS_BYTES), text_local(WORDS_BYTES),
-                            text_local(WORDS_BYTES) };
-    describe_run(run, entry, &words);
-    if (words.reason.length > 0)
-        entry->reason = results_copy(results, words.reason.data);
+static void set_descriptions(struct results *results, const struct campaign_run *run,
+                             struct entry *entry) {
+    const struct survey_row *row = run->private_data;
+    struct advice advice = { text_local(DESCRIPTION_BYTES), text_local(DESCRIPTION_BYTES),
+                             text_local(DESCRIPTION_BYTES) };
+    describe_run(run, entry, &advice);
+    if (advice.reason.length > 0)
+        entry->reason = results_copy(results, advice.reason.data);
 
-    struct text details = text_local(WORDS_BYTES);
+    struct text details = text_local(DESCRIPTION_BYTES);
     describe_details(row, &details);
     if (!entry->summary.app.has_jobs)
         describe_jobs(run, &details);
 
-    const char *of_run = survey_row_is_of_service(row) ? "" : entry->remarks;
-    entry->remarks = entry->advice = "";
-    results_add_lines(results, &entry->remarks, words.remarks.data);
-    results_add_lines(results, &entry->advice, words.remedies.data);
+    const char *run_notes = survey_row_is_of_service(row) ? "" : entry->notes;
+    entry->notes = entry->advice = "";
+    results_add_lines(results, &entry->notes, advice.notes.data);
+    results_add_lines(results, &entry->advice, advice.recommendations.data);
 
     /* No line is added twice.  That about the client is a note for all rows. */
-    struct text client = text_local(WORDS_BYTES);
-    header_add_client(&run->spec.header, &client);
-    const char *all = entry->remarks;
+    struct text client = text_local(DESCRIPTION_BYTES);
+    header_describe_client(&run->spec.header, &client);
+    const char *all = entry->notes;
     results_add_lines(results, &all, client.data);
-    const size_t told_bytes = strlen(all);
+    const size_t notes_bytes = strlen(all);
 
     results_add_lines(results, &all, details.data);
-    results_add_lines(results, &all, of_run);
-    if (!results->lacks_memory)
-        entry->details = all + told_bytes;
+    results_add_lines(results, &all, run_notes);
+    if (!results->is_out_of_memory)
+        entry->details = all + notes_bytes;
 }
 
 /* Notes, once for all rows, how far a pass can be trusted. */
 static void note_caveats(struct results *results, const struct campaign_run *run) {
-    const struct work *work = &system_state(&run->result.account)->work;
-    struct text note = text_local(WORDS_BYTES);
+    const struct work *work = &system_state(&run->result.details)->work;
+    struct text note = text_local(DESCRIPTION_BYTES);
 
-    if (system_state(&run->result.account)->has_work && work->is_belief && !work->groups.has_job)
-        work_describe_measure(work, &note);
-    else if (run->result.cause == CAUSE_HELD)
+    if (system_state(&run->result.details)->has_work && work->uses_begin_end &&
+        !work->groups.has_job)
+        work_describe_method(work, &note);
+    else if (run->result.cause == CAUSE_PASSED)
         text_add(&note, verdict_caveat(&run->result.verdict));
 
     text_add_char(&note, '\n');
     if (system_setup(&run->spec.header)->has_app)
-        app_report_describe_caveats(&system_state(&run->result.account)->app, &note);
+        app_report_describe_caveats(&system_state(&run->result.details)->app, &note);
     else
-        jobs_describe_caveat(&system_state(&run->result.account)->jobs, work, &note);
+        jobs_describe_caveat(&system_state(&run->result.details)->jobs, work, &note);
     results_add_lines(results, &results->notes, note.data);
 }
 
 /* Notes what the evidence rests on, where that is weaker than usual. */
 static void note_assumptions(struct results *results, const struct campaign_run *run) {
-    const struct survey_row *row = run->own;
-    struct text note = text_local(WORDS_BYTES);
+    const struct survey_row *row = run->private_data;
+    struct text note = text_local(DESCRIPTION_BYTES);
 
     if (system_setup(&run->spec.header)->is_failover_assumed && survey_row_is_of_service(row))
         text_addf(&note, "A lease of %s was assumed. Give yours with --lease.\n",
@@ -370,12 +372,12 @@ static void note_clause(struct results *results, struct text *clause) {
 }
 
 static void note_methods(struct results *results, const struct campaign_run *run) {
-    struct text client = text_local(WORDS_BYTES), members = text_local(WORDS_BYTES);
+    struct text client = text_local(DESCRIPTION_BYTES), members = text_local(DESCRIPTION_BYTES);
     const struct verdict *verdict = &run->result.verdict;
     if (verdict->has_store ? verdict->store.downtime_us > 0
                            : verdict->summary.downtime_us != SUMMARY_UNMEASURED)
-        header_add_client(&run->spec.header, &client);
-    health_describe_method(&system_state(&run->result.account)->health, &members);
+        header_describe_client(&run->spec.header, &client);
+    health_describe_method(&system_state(&run->result.details)->health, &members);
 
     note_clause(results, &client);
     note_clause(results, &members);
@@ -386,15 +388,15 @@ struct entry *survey_entry_add(struct results *results, const struct campaign_ru
     if (entry == NULL)
         return NULL;
 
-    for (int i = 0; i < SURVEY_FIGURES; i++)
-        entry->figure[i] = SUMMARY_UNMEASURED;
+    for (int i = 0; i < SURVEY_METRIC_COUNT; i++)
+        entry->metric[i] = SUMMARY_UNMEASURED;
     if (entry->is_measured) {
-        replace_words(results, run, entry);
-        add_label(results, run->own, entry);
+        set_descriptions(results, run, entry);
+        add_label(results, run->private_data, entry);
         note_methods(results, run);
         note_caveats(results, run);
         note_assumptions(results, run);
-        results_json_add_facts(results, entry, write_facts, run->own);
+        results_json_add_members(results, entry, write_facts, run->private_data);
     }
 
     return entry;
@@ -407,8 +409,8 @@ static void widen_names(struct results *results, const char *name) {
         results->total[SURVEY_NAME_COLS] = text_columns(name);
 }
 
-void survey_entry_plan(struct results *results, const struct trace_header *header,
-                       const struct fault_form *fault) {
+void survey_entry_widen_table(struct results *results, const struct trace_header *header,
+                              const struct fault_template *fault) {
     const struct system_setup *setup = system_setup(header);
     int64_t *columns = &results->total[SURVEY_COLUMNS];
 
@@ -425,10 +427,10 @@ void survey_entry_plan(struct results *results, const struct trace_header *heade
         *columns |= 1 << SKIPPED_COLUMN;
 
     const struct short_text procedure =
-        action_for_fault(setup->procedures, survey_fault_for_operator(fault, false));
+        action_for_fault(setup->procedures, survey_fault_procedure_key(fault, false));
     widen_names(results, results->total[SURVEY_REPEATS] > 1 ? "  worst of 10" : SURVEY_HEADING);
     widen_names(results,
                 text_temp("%s%s%s", fault->name,
-                          fault->survey->course == COURSE_EACH_LINK ? "-2 A(leader)-B" : "",
+                          fault->survey->sequence == SEQUENCE_EACH_LINK ? "-2 A(leader)-B" : "",
                           procedure.data[0] != '\0' ? text_temp(" [%s]", procedure.data) : ""));
 }

@@ -11,5 +11,5 @@
 struct entry *survey_entry_add(struct results *results, const struct campaign_run *run);
 
 /* Widens the table in results->total, so that it can show the rows of this fault. */
-void survey_entry_plan(struct results *results, const struct trace_header *header,
-                       const struct fault_form *fault);
+void survey_entry_widen_table(struct results *results, const struct trace_header *header,
+                              const struct fault_template *fault);

@@ -32,7 +32,7 @@ static const char *name_or_null(uint8_t node) {
 
 static void describe_members(const struct survey_row *row, const struct phase_evidence *phase,
                              struct text *out) {
-    static const char *const how[HEALTH_METHOD_COUNT] = {
+    static const char *const method_names[HEALTH_METHOD_COUNT] = {
         [HEALTH_BY_ROLE] = "by role only",
         [HEALTH_BY_LOCAL_READ] = "with the leader's data",
         [HEALTH_BY_STATUS] = "by the system's own replication status",
@@ -50,7 +50,7 @@ static void describe_members(const struct survey_row *row, const struct phase_ev
         if (survey_row_is_of_service(row))
             text_addf(out, "; %s running", short_names(nodes).data);
         else
-            text_addf(out, "; %s healthy, %s", short_names(nodes).data, how[method]);
+            text_addf(out, "; %s healthy, %s", short_names(nodes).data, method_names[method]);
     }
 }
 
@@ -59,7 +59,7 @@ static void describe_passed(const struct survey_row *row, enum survey_phase whic
     const struct phase_evidence *phase = &row->phase[which];
     if (which == PHASE_FAULT) {
         impacts_describe(&row->impacts, out);
-        if (row->impacts.count[row->plan.fault->survey->proof] == 0)
+        if (row->impacts.count[row->plan.fault->survey->expected_impact] == 0)
             text_add(out, "SIGTERM was sent");
         return;
     }
@@ -77,11 +77,11 @@ static void describe_passed(const struct survey_row *row, enum survey_phase whic
 static void describe_skipped(const struct survey_row *row, enum survey_phase which,
                              struct text *out) {
     if (which == PHASE_FAULT) {
-        impact_describe(row->plan.fault->survey->proof, 0, out);
+        impact_describe(row->plan.fault->survey->expected_impact, 0, out);
         text_add(out, ", so the fault touched nothing");
     } else {
-        text_add(out, row->plan.fault->survey->is_total ? "nothing can ride out this fault"
-                                                        : "there was nothing to ride out");
+        text_add(out, row->plan.fault->survey->is_total_outage ? "nothing can ride out this fault"
+                                                               : "there was nothing to ride out");
     }
 }
 
@@ -176,7 +176,7 @@ void evidence_advise(const struct survey_row *row, enum survey_phase phase, stru
         return;
 
     if (missed->was_overloaded || missed->gap == GAP_STORE)
-        text_add(out, SURVEY_PATIENCE_ADVICE "\n");
+        text_add(out, SURVEY_TIMEOUT_ADVICE "\n");
     else if (survey_row_is_of_service(row))
         text_add(out, "give the length of your lock's lease with --lease DUR\n");
     else

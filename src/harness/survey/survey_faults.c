@@ -12,33 +12,34 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
-const struct fault_form *survey_fault_at(int nth) {
-    for (const struct fault_form *form = sandbox_faults; form->name != NULL; form++) {
-        if (form->survey != NULL && nth-- == 0)
-            return form;
+const struct fault_template *survey_fault_at(int nth) {
+    for (const struct fault_template *definition = sandbox_faults; definition->name != NULL;
+         definition++) {
+        if (definition->survey != NULL && nth-- == 0)
+            return definition;
     }
 
     return NULL;
 }
 
-int survey_fault_index(const struct fault_form *self) {
+int survey_fault_index(const struct fault_template *self) {
     int index = 0;
-    for (const struct fault_form *form = sandbox_faults; form < self; form++)
-        index += form->survey != NULL;
+    for (const struct fault_template *definition = sandbox_faults; definition < self; definition++)
+        index += definition->survey != NULL;
 
     ENSURE(index < SURVEY_FAULTS_MAX);
     return index;
 }
 
-static bool is_first_of_its_name(const struct fault_form *self) {
-    const struct fault_form *first = sandbox_faults;
+static bool is_first_of_its_name(const struct fault_template *self) {
+    const struct fault_template *first = sandbox_faults;
     while (!text_equal(first->name, self->name))
         first++;
     return first == self;
 }
 
 const char *survey_fault_name(int nth) {
-    const struct fault_form *fault;
+    const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
         if (is_first_of_its_name(fault) && nth-- == 0)
             return fault->name;
@@ -47,26 +48,26 @@ const char *survey_fault_name(int nth) {
     return NULL;
 }
 
-static const struct fault_form *original_of(const struct fault_form *self) {
-    return self->like != NULL ? fault_form_named(&subject_system, self->like) : self;
+static const struct fault_template *original_of(const struct fault_template *self) {
+    return self->based_on != NULL ? fault_template_by_name(&subject_system, self->based_on) : self;
 }
 
-void survey_fault_add_beginning(const struct fault_form *self, struct form_words words,
-                                struct text *out) {
-    if (words.target == NULL)
-        words.target = self->survey->target != NULL ? self->survey->target : "leader";
-    words.step = self->survey->step;
-    ENSURE(form_words_fill(&words, original_of(self)->begin, "\n", out));
+void survey_fault_format_injection(const struct fault_template *self, struct fault_params params,
+                                   struct text *out) {
+    if (params.target == NULL)
+        params.target = self->survey->target != NULL ? self->survey->target : "leader";
+    params.step = self->survey->step;
+    ENSURE(fault_params_expand(&params, original_of(self)->inject, "\n", out));
 }
 
-const char *survey_fault_repair(const struct fault_form *self) {
+const char *survey_fault_repair(const struct fault_template *self) {
     return self->repair != NULL ? self->repair : original_of(self)->repair;
 }
 
-const char *survey_fault_for_operator(const struct fault_form *self, bool is_rolling) {
-    if (is_rolling || self->survey->course == COURSE_UPGRADE)
+const char *survey_fault_procedure_key(const struct fault_template *self, bool is_rolling) {
+    if (is_rolling || self->survey->sequence == SEQUENCE_UPGRADE)
         return "rolling-restart";
-    return self->survey->course == COURSE_MIXED ? self->like : self->name;
+    return self->survey->sequence == SEQUENCE_MIXED_VERSIONS ? self->based_on : self->name;
 }
 
 static bool applies(const struct fault_survey *fault, const struct trace_header *header) {
@@ -84,8 +85,9 @@ static bool applies(const struct fault_survey *fault, const struct trace_header 
     UNREACHABLE();
 }
 
-const struct fault_form *survey_fault_find(const char *name, const struct trace_header *header) {
-    const struct fault_form *fault;
+const struct fault_template *survey_fault_find(const char *name,
+                                               const struct trace_header *header) {
+    const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
         if (text_equal(fault->name, name) && applies(fault->survey, header))
             return fault;
@@ -94,9 +96,9 @@ const struct fault_form *survey_fault_find(const char *name, const struct trace_
     return NULL;
 }
 
-const char *survey_fault_why_not(const char *name, const struct trace_header *header) {
+const char *survey_fault_unsupported_reason(const char *name, const struct trace_header *header) {
     const bool is_service = header->subject == &subject_service;
-    const struct fault_form *fault;
+    const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
         if (!text_equal(fault->name, name))
             continue;

@@ -8,67 +8,67 @@
 
 #define LAST_FOLLOWER "last follower"
 
-struct parts_found {
-    bool all_differ;
+struct role_list {
+    bool wants_all_links;
     int count;
-    struct survey_link_end part[NODES_MAX];
+    struct survey_link_end endpoints[NODES_MAX];
 };
 
 /* Adds a node, unless another one has its part already. */
-static void add_part(struct parts_found *self, uint8_t node, const char *part) {
-    for (int i = 0; i < self->count && !self->all_differ; i++) {
-        if (text_equal(self->part[i].part, part))
+static void add_role(struct role_list *self, uint8_t node, const char *role) {
+    for (int i = 0; i < self->count && !self->wants_all_links; i++) {
+        if (text_equal(self->endpoints[i].role, role))
             return;
     }
 
-    struct survey_link_end *end = &self->part[self->count++];
+    struct survey_link_end *end = &self->endpoints[self->count++];
     end->node = node;
-    text_copy(end->part, sizeof end->part, part);
+    text_copy(end->role, sizeof end->role, role);
 }
 
-static void add_followers(struct parts_found *self, struct node_set followers) {
+static void add_followers(struct role_list *self, struct node_set followers) {
     uint8_t last = NODE_NONE;
     for (uint8_t node = 0; node < NODES_MAX; node++)
         last = set_has(followers, node) ? node : last;
 
     if (set_count(followers) == 1)
-        add_part(self, last, "follower");
+        add_role(self, last, "follower");
     if (set_count(followers) > 1) {
-        add_part(self, set_first(followers), "first follower");
-        add_part(self, last, LAST_FOLLOWER);
+        add_role(self, set_first(followers), "first follower");
+        add_role(self, last, LAST_FOLLOWER);
     }
 
-    for (uint8_t node = 0; node < NODES_MAX && self->all_differ; node++) {
+    for (uint8_t node = 0; node < NODES_MAX && self->wants_all_links; node++) {
         if (set_has(followers, node) && node != set_first(followers) && node != last)
-            add_part(self, node, "follower");
+            add_role(self, node, "follower");
     }
 }
 
 void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
-                       bool all_differ) {
-    struct parts_found found = { .all_differ = all_differ };
+                       bool wants_all_links) {
+    struct role_list found = { .wants_all_links = wants_all_links };
     out->count = 0;
     if (leader == NODE_NONE)
         return;
 
-    const struct node_set followers = who_followers(state, leader);
-    add_part(&found, leader, "leader");
+    const struct node_set followers = selector_follower_candidates(state, leader);
+    add_role(&found, leader, "leader");
     add_followers(&found, followers);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (node != leader && !set_has(followers, node))
-            add_part(&found, node, state->node[node].role_name);
+            add_role(&found, node, state->node[node].role_name);
     }
 
     for (int other = 1; other < found.count; other++) {
         for (int one = 0; one < other; one++)
             out->link[out->count++] =
-                (struct survey_link){ { found.part[one], found.part[other] } };
+                (struct survey_link){ { found.endpoints[one], found.endpoints[other] } };
     }
 }
 
 int survey_links_to_last_follower(const struct survey_links *self) {
     for (int i = 0; i < self->count; i++) {
-        if (text_equal(self->link[i].end[1].part, LAST_FOLLOWER))
+        if (text_equal(self->link[i].end[1].role, LAST_FOLLOWER))
             return i;
     }
     return -1;

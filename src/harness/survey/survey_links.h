@@ -19,7 +19,7 @@ enum { SURVEY_LINKS_MAX = NODES_MAX * (NODES_MAX - 1) / 2 };
 struct survey_link {
     struct survey_link_end {
         uint8_t node;
-        char part[EVENT_WORD_BYTES]; /* "leader", "first follower", or the node's own word */
+        char role[EVENT_WORD_BYTES]; /* "leader", "first follower", or the node's own word */
     } end[2];
 };
 
@@ -29,9 +29,9 @@ struct survey_links {
 };
 
 /* Finds them in a cluster that has started.  Without a leader (NODE_NONE) there are none.
- * Of one's own system no symmetry is known, so `all_differ` asks for every link. */
+ * Of one's own system no symmetry is known, so `wants_all_links` asks for every link. */
 void survey_links_find(struct survey_links *out, const struct state *state, uint8_t leader,
-                       bool all_differ);
+                       bool wants_all_links);
 /* Returns the index of the link between the leader and the last follower, which that row cuts, or
  * -1 if there are fewer than two followers. */
 int survey_links_to_last_follower(const struct survey_links *self);

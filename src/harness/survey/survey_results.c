@@ -19,41 +19,42 @@
 #include "systems/subject/scenario/faults.h"
 
 #define OUTAGE_MIN_US (100 * US_PER_MS) /* a smaller difference does not show in the table */
-enum { ROW_BYTES = 4000, SAID_BYTES = 16000, NAME_COLS_MAX = 80 };
+enum { ROW_BYTES = 4000, PRINTED_BYTES = 16000, NAME_COLS_MAX = 80 };
 
 /* ---- the conclusion ---- */
 
 /* Is its result independent of any fault?  Such a failure may explain those of the other rows. */
 static bool is_without_fault(const struct entry *entry) {
     return text_equal(entry->group, SURVEY_NO_FAULT) ||
-           entry->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT;
+           entry->metric[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT;
 }
 
 static bool is_worse(const struct entry *entry, const struct entry *other) {
     if (entry->exit != other->exit)
         return exit_code_worse(other->exit, entry->exit) != other->exit;
-    if (entry->exit != EXIT_HOLDS && is_without_fault(entry) != is_without_fault(other))
+    if (entry->exit != EXIT_PASS && is_without_fault(entry) != is_without_fault(other))
         return is_without_fault(entry);
 
-    const int64_t number = entry->figure[SURVEY_FAILED_BY];
-    if (number != other->figure[SURVEY_FAILED_BY])
-        return number > other->figure[SURVEY_FAILED_BY];
-    if (number == SUMMARY_LOST_WRITES)
+    const int64_t failed_by = entry->metric[SURVEY_FAILED_BY];
+    if (failed_by != other->metric[SURVEY_FAILED_BY])
+        return failed_by > other->metric[SURVEY_FAILED_BY];
+    if (failed_by == SUMMARY_LOST_WRITES)
         return entry->summary.lost_writes > other->summary.lost_writes;
-    if (number == SURVEY_BY_APP ||
-        (entry->exit == EXIT_HOLDS &&
+    if (failed_by == SURVEY_BY_APP ||
+        (entry->exit == EXIT_PASS &&
          entry->summary.app.downtime_us != other->summary.app.downtime_us))
         return entry->summary.app.downtime_us > other->summary.app.downtime_us;
 
     /* The length of an outage that nothing can ride out says nothing about the subject. */
-    if (entry->exit == EXIT_HOLDS && entry->summary.is_lower_bound != other->summary.is_lower_bound)
+    if (entry->exit == EXIT_PASS && entry->summary.is_lower_bound != other->summary.is_lower_bound)
         return other->summary.is_lower_bound;
 
-    const bool goes_by_split =
+    const bool compares_split_brain =
         entry->exit == EXIT_VIOLATED &&
         table_rank(entry, SUMMARY_SPLIT_BRAIN) != table_rank(other, SUMMARY_SPLIT_BRAIN);
-    const enum summary_number time = goes_by_split ? SUMMARY_SPLIT_BRAIN : SUMMARY_DOWNTIME;
-    return table_rank(entry, time) > table_rank(other, time);
+    const enum summary_metric metric =
+        compares_split_brain ? SUMMARY_SPLIT_BRAIN : SUMMARY_DOWNTIME;
+    return table_rank(entry, metric) > table_rank(other, metric);
 }
 
 const struct entry *survey_worst_entry(const struct results *results) {
@@ -73,7 +74,7 @@ static bool is_sum(const struct entry *entry) {
     const struct summary *summary = &entry->summary;
     const int64_t total_us =
         summary->app.is_measured ? summary->app.downtime_us : summary->downtime_us;
-    const int64_t longest_us = entry->figure[SURVEY_OUTAGE_US];
+    const int64_t longest_us = entry->metric[SURVEY_OUTAGE_US];
     return longest_us > 0 && total_us - longest_us >= OUTAGE_MIN_US;
 }
 
@@ -81,20 +82,20 @@ static void describe_downtime(const struct entry *entry, const char *fault, stru
     const struct app_summary *app = &entry->summary.app;
     text_addf(out, "%s caused the most downtime", fault);
     if (app->downtime_us > 0)
-        text_addf(out, " of your application, %s%s%s", app->goes_on ? "at least " : "",
+        text_addf(out, " of your application, %s%s%s", app->is_ongoing ? "at least " : "",
                   summary_time(app->downtime_us).data, app->is_busy ? SUMMARY_BUSY_MARK : "");
     else
         text_addf(out, ", %s", summary_cell(&entry->summary, SUMMARY_DOWNTIME).data);
 
     if (is_sum(entry))
         text_addf(out, ", a sum of outages of up to %s",
-                  summary_time(entry->figure[SURVEY_OUTAGE_US]).data);
+                  summary_time(entry->metric[SURVEY_OUTAGE_US]).data);
 }
 
 static void describe_loss(const struct entry *entry, const char *fault, struct text *out) {
     text_add(out, fault);
     if (entry->fault_us > 0)
-        text_addf(out, " of %s", table_fault_length(entry->fault_us).data);
+        text_addf(out, " of %s", table_format_fault_duration(entry->fault_us).data);
     text_addf(out, " lost %s acknowledged write%s",
               summary_cell(&entry->summary, SUMMARY_LOST_WRITES).data,
               plural((uint64_t)entry->summary.lost_writes));
@@ -106,23 +107,22 @@ static void describe_worst(const struct entry *worst, struct text *out) {
     const char *fault =
         text_temp("%s %s", strspn(worst->group, "aeiou") > 0 ? "an" : "a", worst->group);
 
-    if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_LOST_WRITES)
+    if (worst->metric[SURVEY_FAILED_BY] == SUMMARY_LOST_WRITES)
         describe_loss(worst, fault, out);
-    else if (worst->figure[SURVEY_FAILED_BY] == SUMMARY_SPLIT_BRAIN)
+    else if (worst->metric[SURVEY_FAILED_BY] == SUMMARY_SPLIT_BRAIN)
         text_addf(out, "%s caused %s of split brain", fault,
                   summary_cell(summary, SUMMARY_SPLIT_BRAIN).data);
-    else if (worst->exit == EXIT_HOLDS &&
-             (summary->app.downtime_us > 0 || summary->downtime_us > 0))
+    else if (worst->exit == EXIT_PASS && (summary->app.downtime_us > 0 || summary->downtime_us > 0))
         describe_downtime(worst, is_baseline ? "the run without any fault" : fault, out);
     else if (worst->cause == CAUSE_NOT_STARTED || worst->exit == EXIT_USAGE)
         text_add(out, worst->reason);
-    else if (worst->exit != EXIT_HOLDS && is_baseline)
+    else if (worst->exit != EXIT_PASS && is_baseline)
         text_addf(out, "%s, %s",
-                  worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT
+                  worst->metric[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT
                       ? "without any fault"
                       : "after the restart of a waiting copy",
                   worst->reason);
-    else if (worst->exit != EXIT_HOLDS)
+    else if (worst->exit != EXIT_PASS)
         text_addf(out, "with %s, %s", fault, worst->reason);
     else
         text_add(out, "no downtime was seen");
@@ -142,13 +142,13 @@ static void add_worst_of_store(const struct results *results, struct text *out) 
         return;
 
     text_add(out, "; the store itself had ");
-    summary_describe_number(&worst->store, SUMMARY_LOST_WRITES, out);
+    summary_describe_metric(&worst->store, SUMMARY_LOST_WRITES, out);
     text_addf(out, " in the row %s", worst->group);
 }
 
 static int64_t app_rank(const struct entry *entry) {
     const struct app_summary *app = &entry->summary.app;
-    return 2 * app->goes_on + (app->lost_jobs > 0 || app->duplicate_jobs > 0);
+    return 2 * app->is_ongoing + (app->lost_jobs > 0 || app->duplicate_jobs > 0);
 }
 
 /* The user came for the application, even if the worst is the cluster's doing. */
@@ -164,8 +164,8 @@ static void add_worst_of_app(const struct results *results, const struct entry *
             found = entry;
     }
 
-    if (found == NULL || worst->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
-        (worst->exit == EXIT_HOLDS && worst->summary.app.downtime_us > 0 && app_rank(found) == 0))
+    if (found == NULL || worst->metric[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
+        (worst->exit == EXIT_PASS && worst->summary.app.downtime_us > 0 && app_rank(found) == 0))
         return;
 
     text_add(out, "; ");
@@ -181,17 +181,17 @@ static int conclude(const struct results *results, struct text *reason) {
         return EXIT_INCONCLUSIVE;
     }
 
-    struct text remedy = text_local(ROW_BYTES);
+    struct text first_advice = text_local(ROW_BYTES);
     const char *advice = worst->advice;
     describe_worst(worst, reason);
-    if (worst->exit == EXIT_HOLDS)
+    if (worst->exit == EXIT_PASS)
         add_worst_of_store(results, reason);
-    if (worst->exit != EXIT_HOLDS && worst->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP &&
-        results_next_line(&advice, &remedy))
-        text_addf(reason, "; %s", remedy.data);
+    if (worst->exit != EXIT_PASS && worst->metric[SURVEY_FAILED_BY] != SURVEY_BY_APP &&
+        results_next_line(&advice, &first_advice))
+        text_addf(reason, "; %s", first_advice.data);
     add_worst_of_app(results, worst, reason);
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 /* ---- the rows ---- */
@@ -214,13 +214,13 @@ static void add_sentences(const char *lines, struct text *out) {
 }
 
 /* Likewise, but only those that *said does not have yet. */
-static void add_new_sentences(const char *lines, struct text *said, struct text *out) {
+static void add_new_sentences(const char *lines, struct text *printed, struct text *out) {
     struct text line = text_local(ROW_BYTES);
     while (results_next_line(&lines, &line)) {
-        if (strstr(said->data, line.data) != NULL)
+        if (strstr(printed->data, line.data) != NULL)
             continue;
 
-        text_addf(said, "\n%s", line.data);
+        text_addf(printed, "\n%s", line.data);
         add_sentence(&line, out);
     }
 }
@@ -240,88 +240,87 @@ static bool needs_reason(const struct results *results, const struct entry *entr
     if (entry->exit == EXIT_USAGE && worst != NULL && text_equal(entry->reason, worst->reason))
         return false;
 
-    const int64_t failed_by = entry->figure[SURVEY_FAILED_BY];
+    const int64_t failed_by = entry->metric[SURVEY_FAILED_BY];
     if (failed_by == SURVEY_BEFORE_FAULT)
         return worst != NULL && !text_equal(entry->reason, worst->reason);
 
-    return (entry->is_skipped || entry->exit != EXIT_HOLDS) && entry->cause != CAUSE_INTERRUPTED &&
+    return (entry->is_skipped || entry->exit != EXIT_PASS) && entry->cause != CAUSE_INTERRUPTED &&
            failed_by == SUMMARY_UNMEASURED && entry != worst;
 }
 
 /* Rows that end before their fault have all tested the same, so the worst stands for them. */
 static bool repeats_worst(const struct results *results, const struct entry *entry) {
     const struct entry *worst = survey_worst_entry(results);
-    return worst != NULL && entry->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
-           worst->figure[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
+    return worst != NULL && entry->metric[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
+           worst->metric[SURVEY_FAILED_BY] == SURVEY_BEFORE_FAULT &&
            !text_equal(entry->group, worst->group);
 }
 
 /* Does the row get a verdict of its own, with the application's diagnosis or log lines below? */
-static bool has_own_verdict(const struct results *results, const struct entry *entry) {
-    return entry->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
-           (entry->quotes[0] != '\0' && entry->cause != CAUSE_INTERRUPTED &&
+static bool has_separate_verdict(const struct results *results, const struct entry *entry) {
+    return entry->metric[SURVEY_FAILED_BY] == SURVEY_BY_APP ||
+           (entry->log_excerpts[0] != '\0' && entry->cause != CAUSE_INTERRUPTED &&
             !repeats_worst(results, entry));
 }
 
 static void add_row_lines(const struct results *results, enum audience audience,
                           struct document *out) {
-    struct text said = text_local(SAID_BYTES);
-    text_add(&said, results->reason);
+    struct text printed = text_local(PRINTED_BYTES);
+    text_add(&printed, results->reason);
 
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-        const struct entry *entry = group.shown;
-        struct text words = text_local(ROW_BYTES);
-        if (audience < FOR_VERBOSE &&
-            (entry->exit == EXIT_HOLDS || repeats_worst(results, entry))) {
-            if (entry->exit == EXIT_HOLDS && entry->summary.app.is_measured)
-                add_new_sentences(entry->advice, &said, &words);
-            if (words.length > 0)
-                document_add(out, BLOCK_ITEM, "%s:%s", entry->group, words.data);
+        const struct entry *entry = group.worst;
+        struct text text = text_local(ROW_BYTES);
+        if (audience < FOR_VERBOSE && (entry->exit == EXIT_PASS || repeats_worst(results, entry))) {
+            if (entry->exit == EXIT_PASS && entry->summary.app.is_measured)
+                add_new_sentences(entry->advice, &printed, &text);
+            if (text.length > 0)
+                document_add(out, BLOCK_ITEM, "%s:%s", entry->group, text.data);
             continue;
         }
 
-        describe_failed_runs(&group, &words);
-        if (needs_reason(results, entry) && !has_own_verdict(results, entry)) {
-            add_sentences(entry->reason, &words);
-            text_addf(&said, "\n%s", entry->reason);
+        describe_failed_runs(&group, &text);
+        if (needs_reason(results, entry) && !has_separate_verdict(results, entry)) {
+            add_sentences(entry->reason, &text);
+            text_addf(&printed, "\n%s", entry->reason);
         }
 
         /* Rows that fail alike are explained once.  Other remarks qualify a row's own numbers. */
-        if (entry->exit == EXIT_VIOLATED && entry->figure[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED)
-            add_new_sentences(entry->remarks, &said, &words);
+        if (entry->exit == EXIT_VIOLATED && entry->metric[SURVEY_FAILED_BY] == SUMMARY_UNMEASURED)
+            add_new_sentences(entry->notes, &printed, &text);
         else
-            add_sentences(entry->remarks, &words);
+            add_sentences(entry->notes, &text);
 
-        if (entry->figure[SURVEY_FAILED_BY] != SURVEY_BY_APP)
-            add_new_sentences(entry->advice, &said, &words);
+        if (entry->metric[SURVEY_FAILED_BY] != SURVEY_BY_APP)
+            add_new_sentences(entry->advice, &printed, &text);
         if (audience >= FOR_VERBOSE)
-            add_sentences(entry->details, &words);
+            add_sentences(entry->details, &text);
 
-        if (words.length > 0)
-            document_add(out, BLOCK_ITEM, "%s:%s", entry->group, words.data);
+        if (text.length > 0)
+            document_add(out, BLOCK_ITEM, "%s:%s", entry->group, text.data);
     }
 }
 
 /* Adds these verdicts.  Advice that a row above has given is not repeated. */
-static void add_own_verdicts(const struct results *results, struct document *out) {
-    struct text said = text_local(SAID_BYTES), line = text_local(ROW_BYTES);
+static void add_separate_verdicts(const struct results *results, struct document *out) {
+    struct text printed = text_local(PRINTED_BYTES), line = text_local(ROW_BYTES);
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-        const struct entry *entry = group.shown;
-        if (!has_own_verdict(results, entry))
+        const struct entry *entry = group.worst;
+        if (!has_separate_verdict(results, entry))
             continue;
 
-        document_add_toned(out, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
-                           entry_verdict_word(entry), entry->group, entry->reason);
-        struct text lines = text_local(SAID_BYTES);
-        if (entry->figure[SURVEY_FAILED_BY] == SURVEY_BY_APP)
+        document_add_with_tone(out, BLOCK_RESULT, sections_verdict_tone(entry->exit), "%s\t%s: %s",
+                               entry_verdict_word(entry), entry->group, entry->reason);
+        struct text lines = text_local(PRINTED_BYTES);
+        if (entry->metric[SURVEY_FAILED_BY] == SURVEY_BY_APP)
             text_add(&lines, entry->advice);
 
-        for (const char *at = entry->quotes; results_next_line(&at, &line);) {
-            const bool is_advice = text_starts(line.data, QUOTE_ADVICE_INDENT);
-            if (is_advice && strstr(said.data, line.data) != NULL)
+        for (const char *at = entry->log_excerpts; results_next_line(&at, &line);) {
+            const bool is_advice = text_starts_with(line.data, QUOTE_ADVICE_INDENT);
+            if (is_advice && strstr(printed.data, line.data) != NULL)
                 continue;
 
-            text_add(&said, is_advice ? line.data : "");
+            text_add(&printed, is_advice ? line.data : "");
             text_addf(&lines, "%s\n", line.data);
         }
         document_add_text(out, BLOCK_LINES, TONE_PLAIN, lines.data);
@@ -332,18 +331,18 @@ static void add_legend(const struct results *results, struct document *out) {
     bool has_sum = false, has_skip = false;
     struct text early = text_local(ROW_BYTES), interrupted = text_local(ROW_BYTES);
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-        has_sum |= is_sum(group.shown);
-        has_skip |= group.shown->is_skipped;
-        if (repeats_worst(results, group.shown))
-            text_addf(&early, ", %s", group.shown->group);
+        has_sum |= is_sum(group.worst);
+        has_skip |= group.worst->is_skipped;
+        if (repeats_worst(results, group.worst))
+            text_addf(&early, ", %s", group.worst->group);
         if (table_is_interrupted(&group))
-            text_addf(&interrupted, "%s%s", interrupted.length > 0 ? ", " : "", group.shown->group);
+            text_addf(&interrupted, "%s%s", interrupted.length > 0 ? ", " : "", group.worst->group);
     }
 
     if (has_sum)
-        document_add(out, BLOCK_REMARK, "downtime: The sum of all outages of a run.");
+        document_add(out, BLOCK_NOTE, "downtime: The sum of all outages of a run.");
     if (has_skip)
-        document_add(out, BLOCK_REMARK, "SKIP: The fault touched nothing.");
+        document_add(out, BLOCK_NOTE, "SKIP: The fault touched nothing.");
     if (early.length > 0)
         document_add(out, BLOCK_ITEM, "These rows ended before their fault: %s%s.",
                      survey_worst_entry(results)->group, early.data);
@@ -360,7 +359,7 @@ static void add_notes(const struct results *results, enum audience audience, str
         document_add(out, BLOCK_ITEM, "%s", note.data);
     entry_blocks_add_setup(out, results);
 
-    add_own_verdicts(results, out);
+    add_separate_verdicts(results, out);
 }
 
 /* ---- the whole ---- */
@@ -375,13 +374,13 @@ static void describe_setup(const struct results *results, struct text *out) {
 static void add_runs(const struct results *results, struct document *out) {
     bool has_definitions = false;
     for (struct entry_group group = { 0 }; table_next_group(results, &group);) {
-        if (group.shown->record == NULL)
+        if (group.worst->record == NULL)
             continue;
 
         if (!has_definitions)
-            sections_define_numbers(out, &group.shown->record->header);
+            sections_define_metrics(out, &group.worst->record->header);
         has_definitions = true;
-        entry_blocks_add_section(out, results, group.shown);
+        entry_blocks_add_section(out, results, group.worst);
     }
 }
 
@@ -392,22 +391,22 @@ static struct table_style terminal_style(const struct results *results) {
         .heading = SURVEY_HEADING,
         .has_verdicts = true,
         .omits_interrupted = true,
-        .columns = (unsigned)(results->total[SURVEY_COLUMNS] & ((1 << FIGURE_COLUMN) - 1)),
+        .columns = (unsigned)(results->total[SURVEY_COLUMNS] & ((1 << EXTRA_COLUMN) - 1)),
         .name_cols = name_cols > 0 && name_cols < NAME_COLS_MAX ? (int)name_cols : NAME_COLS_MAX,
     };
 }
 
-static void introduce(const struct results *results, struct document *out) {
+static void describe_header(const struct results *results, struct document *out) {
     const struct table_style style = terminal_style(results);
     struct text setup = text_local(ROW_BYTES);
     describe_setup(results, &setup);
 
     document_add(out, BLOCK_TITLE, "%s, %s", results->subject, setup.data);
-    table_stream_head(out, &style);
+    table_stream_header(out, &style);
 }
 
-static void announce(const struct results *results, const struct entry *entry,
-                     enum audience audience, struct document *out) {
+static void describe_entry(const struct results *results, const struct entry *entry,
+                           enum audience audience, struct document *out) {
     const struct table_style style = terminal_style(results);
     (void)audience;
     table_stream_entry(out, results, &style, entry, (size_t)results->total[SURVEY_REPEATS]);
@@ -418,7 +417,7 @@ static void describe(const struct results *results, enum audience audience, stru
         const struct table_style style = terminal_style(results);
         table_stream_end(out, results, &style, (size_t)results->total[SURVEY_REPEATS]);
         add_notes(results, audience, out);
-        document_add(out, BLOCK_RESULT, "%s\tsurvey: %s", verdict_word(results->exit),
+        document_add(out, BLOCK_RESULT, "%s\tsurvey: %s", verdict_label(results->exit),
                      results->reason);
         return;
     }
@@ -434,21 +433,21 @@ static void describe(const struct results *results, enum audience audience, stru
     add_runs(results, out);
 
     document_add(out, BLOCK_HEADING, "How to repeat the survey");
-    repeat_add_command(out, results->command, NULL);
+    reproduce_add_command(out, results->command, NULL);
 }
 
 const struct results_kind survey_results = {
     .name = "survey",
-    .figure[SURVEY_FAILED_BY] = "failed_by",
-    .figure[SURVEY_LAST_STEP_US] = "last_step_us",
-    .figure[SURVEY_OUTAGE_US] = "longest_outage_us",
+    .metric[SURVEY_FAILED_BY] = "failed_by",
+    .metric[SURVEY_LAST_STEP_US] = "last_step_us",
+    .metric[SURVEY_OUTAGE_US] = "longest_outage_us",
     .total[SURVEY_NODES] = { "nodes", TOTAL_IS_MAXIMUM },
     .total[SURVEY_FAULT_US] = { "fault_us", TOTAL_IS_MAXIMUM },
     .total[SURVEY_REPEATS] = { "repeats", TOTAL_IS_MAXIMUM },
     .total[SURVEY_COLUMNS] = { "table_columns", TOTAL_IS_BITS },
     .total[SURVEY_NAME_COLS] = { "table_name_width", TOTAL_IS_MAXIMUM },
     .conclude = conclude,
-    .introduce = introduce,
-    .announce = announce,
+    .describe_header = describe_header,
+    .describe_entry = describe_entry,
     .describe = describe,
 };

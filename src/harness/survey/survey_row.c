@@ -27,8 +27,8 @@
 #define COMPARISON_LEAD_US US_PER_S      /* one begins so long before the end of its window */
 #define TCP_BACKOFF_MAX_US (120 * US_PER_S)
 enum {
-    MAX_EXTENSIONS = 3, /* a busy machine adds at most so many timeouts to a deadline */
-    RIVAL_WINDOWS = 4,  /* an old leader that is still active is observed for so many */
+    MAX_EXTENSIONS = 3,       /* a busy machine adds at most so many timeouts to a deadline */
+    STALE_LEADER_WINDOWS = 4, /* an old leader that is still active is observed for so many */
 };
 
 /* The arguments of a step. */
@@ -40,7 +40,7 @@ struct row_step {
     const struct system_state *system;
     const struct system_setup *setup;
     int64_t now_us;
-    bool is_new; /* this is its first call */
+    bool is_first_call; /* this is its first call */
     struct survey_action *out;
 };
 
@@ -57,22 +57,24 @@ static int64_t detection_us(const struct row_step *self) {
 }
 
 static int64_t soak_us(const struct row_step *self) {
-    const int64_t given_us = self->row->plan.fault_time_us;
-    return time_max(steady_whole_periods_us(self->state, given_us > 0 ? given_us : SURVEY_SOAK_US),
-                    detection_us(self));
+    const int64_t specified_us = self->row->plan.fault_time_us;
+    return time_max(
+        steady_whole_periods_us(self->state, specified_us > 0 ? specified_us : SURVEY_SOAK_US),
+        detection_us(self));
 }
 
 /* Returns --set patience, or else the default plus extra_us. */
 static int64_t timeout_us(const struct row_step *self, int64_t extra_us) {
     const int64_t us = state_deadline_us(self->state);
-    return self->setup->given_patience_us > 0 ? us
-                                              : steady_whole_periods_us(self->state, us + extra_us);
+    return self->setup->configured_wait_timeout_us > 0
+               ? us
+               : steady_whole_periods_us(self->state, us + extra_us);
 }
 
 /* ---- actions ---- */
 
-static bool wait_for(const struct row_step *self, const char *what, int64_t deadline_us) {
-    self->out->waits_for = what;
+static bool wait_for(const struct row_step *self, const char *description, int64_t deadline_us) {
+    self->out->wait_description = description;
     self->out->since_us = self->row->step_us;
     self->out->deadline_us = deadline_us;
     return false;
@@ -82,7 +84,7 @@ static bool wait_for(const struct row_step *self, const char *what, int64_t dead
 static void record(const struct row_step *self, int64_t at_us, const char *statements) {
     struct survey_row *row = self->row;
     const size_t length = strlen(row->script);
-    struct text rest = text_in(row->script + length, sizeof row->script - length);
+    struct text rest = text_init(row->script + length, sizeof row->script - length);
 
     survey_statements_add(statements, time_max(at_us - row->script_us, 0), &rest);
     row->script_us = self->now_us;
@@ -90,7 +92,7 @@ static void record(const struct row_step *self, int64_t at_us, const char *state
 
 /* Runs statements, and records them as `recorded`. */
 static bool run_as(const struct row_step *self, const char *statements, const char *recorded) {
-    struct text lines = text_in(self->out->statements, sizeof self->out->statements);
+    struct text lines = text_init(self->out->statements, sizeof self->out->statements);
     if (statements[0] == '\0')
         return true;
 
@@ -131,10 +133,11 @@ static bool end_phase(const struct row_step *self, struct phase_evidence *phase,
 }
 
 /* Returns for how long the nodes have waited for a core, if that can explain the delay. */
-static int64_t excused_us(const struct row_step *self, const struct phase_evidence *phase) {
+static int64_t cpu_wait_us(const struct row_step *self, const struct phase_evidence *phase) {
     const struct node_set broken = health_broken(self->state, self->now_us);
-    if (!set_is_empty(set_and(broken, phase->unhealthy)) ||
-        (self->system->writes.has_outside && health_client_is_starved(self->state, CLIENT_OUTSIDE)))
+    if (!set_is_empty(set_intersect(broken, phase->unhealthy)) ||
+        (self->system->writes.has_external_client &&
+         health_client_is_starved(self->state, CLIENT_EXTERNAL)))
         return 0;
     return busy_waited_us(&self->state->busy, phase->from_us, self->now_us);
 }
@@ -143,18 +146,19 @@ static int64_t deadline_us(const struct row_step *self, const struct phase_evide
                            int64_t from_us) {
     return from_us + phase->timeout_us +
            health_backoff_extension_us(self->state, &self->monitor->header, from_us) +
-           time_min(excused_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
+           time_min(cpu_wait_us(self, phase), MAX_EXTENSIONS * phase->timeout_us);
 }
 
 /* The one rule for missing evidence: it is a failure only if the deadline is not our guess. */
 static bool miss_deadline(const struct row_step *self, struct phase_evidence *phase,
                           enum phase_gap gap) {
-    const bool is_binding = self->setup->given_patience_us > 0 || !self->setup->is_failover_assumed;
+    const bool is_binding =
+        self->setup->configured_wait_timeout_us > 0 || !self->setup->is_failover_assumed;
     /* A service's lease says nothing about how long its store takes to restart. */
     const bool awaits_store = gap == GAP_STORE && phase != &self->row->phase[PHASE_FAILOVER];
 
     phase->gap = gap;
-    phase->was_overloaded = excused_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us;
+    phase->was_overloaded = cpu_wait_us(self, phase) > MAX_EXTENSIONS * phase->timeout_us;
     return end_phase(self, phase,
                      is_binding && !awaits_store && !phase->was_overloaded ? PHASE_FAILED
                                                                            : PHASE_INCONCLUSIVE);
@@ -166,18 +170,18 @@ static bool miss_deadline(const struct row_step *self, struct phase_evidence *ph
 struct phase_goal {
     int64_t until_us;  /* the service must last at least until then */
     bool needs_health; /* of all nodes, throughout the window */
-    bool lacks_takeover;
+    bool needs_takeover;
 };
 
 /* Returns when the phase began, or when the store came back after that. */
 static int64_t store_back_us(const struct row_step *self, const struct phase_evidence *phase) {
-    const int64_t away_us = self->row->service.store_away_us;
+    const int64_t away_us = self->row->service.store_down_us;
     return time_min(time_max(phase->from_us, away_us), phase->from_us + phase->timeout_us);
 }
 
 static void observe_service(const struct row_step *self, struct phase_evidence *phase) {
     const struct node_set leaders =
-        set_and(state_leaders(self->state, self->now_us), steady_reachable(self->state));
+        set_intersect(state_leaders(self->state, self->now_us), steady_reachable(self->state));
     const struct node_set others =
         phase->leader != NODE_NONE ? set_without(leaders, phase->leader) : leaders;
 
@@ -190,13 +194,13 @@ static void observe_service(const struct row_step *self, struct phase_evidence *
 
 static void note_unhealthy(const struct row_step *self, struct phase_evidence *phase,
                            struct node_set nodes) {
-    struct text problem = text_in(phase->problem, sizeof phase->problem);
+    struct text problem = text_init(phase->problem, sizeof phase->problem);
     steady_describe_unhealthy(self->state, nodes, self->now_us, &problem);
     phase->unhealthy = nodes;
 }
 
 /* A comparison also shows why a member does not become ready, so one starts at half-time. */
-static void ask_for_reasons(const struct row_step *self, const struct phase_evidence *phase) {
+static void request_diagnosis(const struct row_step *self, const struct phase_evidence *phase) {
     if (self->system->health.compares_data && self->row->probed_us < phase->from_us &&
         self->now_us > phase->from_us + phase->timeout_us / 2) {
         self->row->probed_us = self->now_us;
@@ -214,7 +218,7 @@ static void observe_health(const struct row_step *self, struct phase_evidence *p
         phase->served = streak_begin(self->now_us);
         row->unhealthy_us = self->now_us;
         row->compared_us = TIME_NEVER;
-        ask_for_reasons(self, phase);
+        request_diagnosis(self, phase);
     } else if (self->now_us > row->unhealthy_us + 2 * window_us(self)) {
         note_unhealthy(self, phase, SET_EMPTY);
     }
@@ -244,11 +248,11 @@ static void record_goal(const struct row_step *self, const struct phase_evidence
     const struct short_text limit = short_duration(limit_us);
     struct text lines = text_local(SURVEY_STATEMENTS_BYTES);
 
-    if (goal->lacks_takeover && self->fault->scope != FOR_REPLICAS)
+    if (goal->needs_takeover && self->fault->scope != FOR_REPLICAS)
         text_addf(&lines, "expect leader in others within %s\n", limit.data);
-    if (self->system->app.exists)
+    if (self->system->app.is_present)
         text_addf(&lines, "expect served within %s\nwait app settled\n", limit.data);
-    if (goal->needs_health || !self->system->app.exists)
+    if (goal->needs_health || !self->system->app.is_present)
         text_addf(&lines, "expect %s within %s\n", goal->needs_health ? "steady" : "served",
                   limit.data);
     if (goal->needs_health && !self->system->has_roles_by_work)
@@ -259,24 +263,24 @@ static void record_goal(const struct row_step *self, const struct phase_evidence
 
 static enum phase_gap find_gap(const struct row_step *self, struct phase_evidence *phase,
                                bool is_served) {
-    const bool lacks_store = state_store_is_away(self->state);
-    if (!lacks_store && !set_is_empty(phase->unhealthy))
+    const bool is_store_down = state_store_is_unavailable(self->state);
+    if (!is_store_down && !set_is_empty(phase->unhealthy))
         return GAP_HEALTH;
     if (is_served)
         return GAP_TAKEOVER;
 
     text_copy(phase->problem, sizeof phase->problem, steady_unserved_text(self->state));
-    return lacks_store ? GAP_STORE : GAP_SERVICE;
+    return is_store_down ? GAP_STORE : GAP_SERVICE;
 }
 
 /* Returns what completes "waiting for ...". */
-static const char *awaited(const struct row_step *self, const struct phase_evidence *phase,
-                           const struct phase_goal *goal) {
+static const char *describe_wait(const struct row_step *self, const struct phase_evidence *phase,
+                                 const struct phase_goal *goal) {
     if (goal->needs_health && self->row->compared_us != TIME_NEVER)
         return "the members' data to match";
     if (self->row->unhealthy_us == self->now_us)
         return "all nodes to be healthy";
-    if (goal->lacks_takeover)
+    if (goal->needs_takeover)
         return "another leader";
     if (phase->served.first_us == TIME_NEVER)
         return "service to resume";
@@ -287,8 +291,8 @@ static const char *awaited(const struct row_step *self, const struct phase_evide
  * would reset the connections on which an application hangs. */
 static bool await_app(const struct row_step *self, struct phase_evidence *phase) {
     const struct app *app = &self->system->app;
-    const int64_t last_us = app_deadline_us(app, phase->cluster_us);
-    if (!app->exists || app->condition == APP_RECOVERED)
+    const int64_t last_us = app_deadline_us(app, phase->cluster_recovered_us);
+    if (!app->is_present || app->condition == APP_RECOVERED)
         return end_phase(self, phase, PHASE_PASSED);
     if (self->now_us < last_us)
         return wait_for(self, "your application to recover", TIME_NEVER);
@@ -298,19 +302,22 @@ static bool await_app(const struct row_step *self, struct phase_evidence *phase)
         return end_phase(self, phase,
                          PHASE_NOT_REACHED); /* an earlier outage has decided the row */
 
-    const struct own_reason *doubt = judge_app_doubt(app, self->now_us);
+    const struct custom_unchecked_reason *inconclusive =
+        app_checker_unchecked_reason(app, self->now_us);
     phase->gap = GAP_APP;
     text_copy(phase->problem, sizeof phase->problem,
-              doubt != NULL ? doubt->doubt : "your application did not recover");
+              inconclusive != NULL ? inconclusive->inconclusive_text
+                                   : "your application did not recover");
     return end_phase(self, phase,
-                     has_failed && !self->monitor->is_in_doubt ? PHASE_FAILED : PHASE_INCONCLUSIVE);
+                     has_failed && !self->monitor->is_failure_uncertain ? PHASE_FAILED
+                                                                        : PHASE_INCONCLUSIVE);
 }
 
 /* Waits until the goal is met or the deadline has passed, and then ends the phase. */
 static bool await(const struct row_step *self, struct phase_evidence *phase,
                   struct phase_goal goal) {
     const struct streak *streak = &phase->served;
-    if (phase->cluster_us > 0)
+    if (phase->cluster_recovered_us > 0)
         return await_app(self, phase);
     if (goal.needs_health)
         observe_health(self, phase);
@@ -322,30 +329,30 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
 
     const bool is_nearly_served = self->now_us >= end_us - COMPARISON_LEAD_US;
     const bool is_healthy = !goal.needs_health || (is_nearly_served && members_match(self, phase));
-    const bool is_met = is_served && is_healthy && !goal.lacks_takeover;
+    const bool is_met = is_served && is_healthy && !goal.needs_takeover;
     if (self->out->kind == SURVEY_COMPARE)
         return false;
 
     /* Harm that comes late gets a whole timeout, and a streak that began in time may finish. */
     int64_t from_us =
-        state_store_is_away(self->state) ? phase->from_us : store_back_us(self, phase);
-    if (phase->has_served && !goal.lacks_takeover)
+        state_store_is_unavailable(self->state) ? phase->from_us : store_back_us(self, phase);
+    if (phase->has_served && !goal.needs_takeover)
         from_us = time_max(from_us, goal.until_us);
     int64_t last_us = deadline_us(self, phase, from_us);
     if (streak->first_us <= last_us)
         last_us = time_max(last_us, end_us + streak->max_gap_us + COMPARISON_US);
     if (!is_met && self->now_us < last_us)
-        return wait_for(self, awaited(self, phase, &goal), last_us);
+        return wait_for(self, describe_wait(self, phase, &goal), last_us);
 
     record_goal(self, phase, &goal);
     for (uint8_t node = 0; node < self->state->elect.nodes; node++)
         phase->member[node] = *health_of(self->state, node);
-    phase->checked = self->system->is_store ? state_copies(self->state) : self->system->nodes;
+    phase->checked = self->system->has_store ? state_instances(self->state) : self->system->nodes;
     if (!is_met)
         return miss_deadline(self, phase, find_gap(self, phase, is_served));
 
     note_unhealthy(self, phase, SET_EMPTY);
-    phase->cluster_us = self->now_us;
+    phase->cluster_recovered_us = self->now_us;
     return await_app(self, phase);
 }
 
@@ -353,17 +360,18 @@ static bool await(const struct row_step *self, struct phase_evidence *phase,
 
 static bool check_baseline(const struct row_step *self) {
     struct phase_evidence *phase = &self->row->phase[PHASE_BASELINE];
-    if (self->is_new)
+    if (self->is_first_call)
         begin_phase(self, PHASE_BASELINE, timeout_us(self, 0));
 
     const int64_t until_us =
-        phase->from_us + (self->fault->course == COURSE_NO_FAULT ? soak_us(self) : window_us(self));
+        phase->from_us +
+        (self->fault->sequence == SEQUENCE_NO_FAULT ? soak_us(self) : window_us(self));
     observe_service(self, phase);
     if (has_failed(self) && self->now_us >= until_us) {
         phase->gap = GAP_SAFETY;
         record(self, self->now_us, "end");
         return end_phase(self, phase,
-                         self->monitor->is_in_doubt ? PHASE_INCONCLUSIVE : PHASE_FAILED);
+                         self->monitor->is_failure_uncertain ? PHASE_INCONCLUSIVE : PHASE_FAILED);
     }
 
     return await(self, phase, (struct phase_goal){ until_us, .needs_health = true });
@@ -372,12 +380,12 @@ static bool check_baseline(const struct row_step *self) {
 /* ---- fault ---- */
 
 /* Returns the targets of the fault, as a statement names them. */
-static struct short_text target_words(const struct row_step *self) {
+static struct short_text target_selector(const struct row_step *self) {
     const struct survey_link_end *end = self->row->link.end;
-    if (self->fault->course == COURSE_EACH_LINK)
+    if (self->fault->sequence == SEQUENCE_EACH_LINK)
         return short_format("%s %s", node_name(end[0].node), node_name(end[1].node));
     if (self->row->is_rolling)
-        return short_format("%s", node_name(self->row->turn));
+        return short_format("%s", node_name(self->row->rolling_node));
     return short_format("%s", self->fault->target != NULL ? self->fault->target : "leader");
 }
 
@@ -387,13 +395,13 @@ static bool is_upgrading(const struct survey_row *row) {
 
 static bool inject(const struct row_step *self) {
     struct survey_row *row = self->row;
-    const struct short_text target = target_words(self);
-    const struct form_words words = { .target = target.data,
-                                      .from = node_name(row->link.end[0].node),
-                                      .to = node_name(row->link.end[1].node) };
+    const struct short_text target = target_selector(self);
+    const struct fault_params params = { .target = target.data,
+                                         .from = node_name(row->link.end[0].node),
+                                         .to = node_name(row->link.end[1].node) };
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
 
-    const char *listed_as = survey_fault_for_operator(row->plan.fault, row->is_rolling);
+    const char *listed_as = survey_fault_procedure_key(row->plan.fault, row->is_rolling);
     row->preparation.action = action_for_fault(self->setup->preparations, listed_as);
     row->procedure.action = action_for_fault(self->setup->procedures, listed_as);
     if (row->preparation.action.data[0] != '\0')
@@ -403,12 +411,12 @@ static bool inject(const struct row_step *self) {
     if (is_upgrading(row))
         text_addf(&statements, "call " VERB_UPGRADE " %s", target.data);
     else
-        survey_fault_add_beginning(row->plan.fault, words, &statements);
+        survey_fault_format_injection(row->plan.fault, params, &statements);
 
     /* Each job may have a lock of its own, whose lease no takeover would reveal. */
     const bool hides_lease = self->setup->groups.has_job && !self->setup->has_app &&
                              self->setup->is_failover_assumed && self->fault->target == NULL &&
-                             self->fault->proof != IMPACT_NODES_STOPPED;
+                             self->fault->expected_impact != IMPACT_NODES_STOPPED;
     row->observation_us = hides_lease ? soak_us(self) : detection_us(self);
 
     begin_phase(self, PHASE_FAULT, timeout_us(self, 0));
@@ -425,7 +433,7 @@ static bool is_shutting_down(const struct state *state) {
 }
 
 /* The row cannot show what it is meant to, but that is no failure of the cluster. */
-static bool miss_upgrade(const struct row_step *self, const char *problem) {
+static bool abort_upgrade(const struct row_step *self, const char *problem) {
     struct phase_evidence *phase = &self->row->phase[PHASE_FAULT];
     phase->gap = GAP_UPGRADE;
     text_copy(phase->problem, sizeof phase->problem, problem);
@@ -446,17 +454,17 @@ static bool check_effect(const struct row_step *self) {
             return end_phase(self, phase, PHASE_PASSED);
 
         record(self, self->now_us,
-               text_temp("expect role %s down within 1s", node_name(row->turn)));
+               text_temp("expect role %s down within 1s", node_name(row->rolling_node)));
         return miss_deadline(self, phase, GAP_SHUTDOWN);
     }
 
-    if (is_upgrading(row) && !set_has(self->system->last_call.succeeded, row->turn))
-        return miss_upgrade(self, self->system->last_call.news);
-    if (row->impacts.count[self->fault->proof] > 0)
+    if (is_upgrading(row) && !set_has(self->system->last_call.succeeded, row->rolling_node))
+        return abort_upgrade(self, self->system->last_call.result_text);
+    if (row->impacts.count[self->fault->expected_impact] > 0)
         return end_phase(self, phase, PHASE_PASSED);
 
     /* A switchover counts when its command has succeeded, and that has a timeout of its own. */
-    if (!set_is_empty(state_acting(self->state))) {
+    if (!set_is_empty(state_nodes_with_action(self->state))) {
         self->row->acted_us = self->now_us;
         return wait_for(self, "the end of the action", TIME_NEVER);
     }
@@ -477,14 +485,14 @@ static bool has_detected(const struct row_step *self, const struct phase_evidenc
 }
 
 /* Has the old leader been active beside its successor, without a violation so far? */
-static bool has_rival(const struct row_step *self, const struct phase_evidence *phase) {
-    const struct work_copy *old = &self->system->work.copy[phase->leader];
-    if (self->state->broken[PROPERTY_S2] > 0)
+static bool has_stale_leader(const struct row_step *self, const struct phase_evidence *phase) {
+    const struct work_instance *old = &self->system->work.instance[phase->leader];
+    if (self->state->violation_counts[PROPERTY_SINGLE_LEADER] > 0)
         return false;
-    if (!state_goes_by_work(self->state))
-        return set_has(state_awake_leaders(self->state, self->now_us), phase->leader);
+    if (!state_is_measured_by_work(self->state))
+        return set_has(state_running_leaders(self->state, self->now_us), phase->leader);
 
-    return old->worked_us > phase->takeover_us && old->told_us < old->worked_us && old->exits == 0;
+    return old->worked_us > phase->takeover_us && old->ended_us < old->worked_us && old->exits == 0;
 }
 
 /* Returns until when the fault has to be observed. */
@@ -494,26 +502,29 @@ static int64_t observed_until_us(const struct row_step *self, const struct phase
     if (has_detected(self, phase))
         return time_max(held_us,
                         phase->takeover_us +
-                            window_us(self) * (has_rival(self, phase) ? RIVAL_WINDOWS : 1));
+                            window_us(self) *
+                                (has_stale_leader(self, phase) ? STALE_LEADER_WINDOWS : 1));
 
-    const int64_t from_us = self->fault->is_total ? phase->from_us : store_back_us(self, phase);
+    const int64_t from_us =
+        self->fault->is_total_outage ? phase->from_us : store_back_us(self, phase);
     return time_max(held_us, from_us + self->row->observation_us);
 }
 
 static bool check_failover(const struct row_step *self) {
     struct survey_row *row = self->row;
     struct phase_evidence *phase = &row->phase[PHASE_FAILOVER];
-    if (self->is_new)
+    if (self->is_first_call)
         begin_phase(self, PHASE_FAILOVER, timeout_us(self, 0))->leader =
             row->phase[PHASE_FAULT].leader;
 
     const bool is_repaired = row->repair_us != TIME_NEVER;
-    if (row->phase[PHASE_FAULT].result != PHASE_PASSED || (self->fault->is_total && is_repaired))
+    if (row->phase[PHASE_FAULT].result != PHASE_PASSED ||
+        (self->fault->is_total_outage && is_repaired))
         return end_phase(self, phase, PHASE_SKIPPED);
 
     observe_service(self, phase);
     const int64_t until_us = observed_until_us(self, phase);
-    if (self->fault->is_total)
+    if (self->fault->is_total_outage)
         return self->now_us < until_us ? wait_for(self, "the end of the fault", until_us)
                                        : end_phase(self, phase, PHASE_SKIPPED);
 
@@ -521,16 +532,17 @@ static bool check_failover(const struct row_step *self) {
                                                               : phase->successor != NODE_NONE;
     return await(
         self, phase,
-        (struct phase_goal){ until_us, .lacks_takeover = self->fault->moves_leader && !has_moved });
+        (struct phase_goal){ until_us, .needs_takeover = self->fault->moves_leader && !has_moved });
 }
 
 /* Has the failover phase ended in an outage?  A service may work on without its store. */
 static bool is_down(const struct row_step *self) {
-    if (!self->fault->is_total && self->row->phase[PHASE_FAILOVER].gap != GAP_SERVICE &&
+    if (!self->fault->is_total_outage && self->row->phase[PHASE_FAILOVER].gap != GAP_SERVICE &&
         self->row->phase[PHASE_FAILOVER].gap != GAP_STORE)
         return false;
 
-    return !state_goes_by_work(self->state) || work_cost(&self->system->work, self->now_us).is_down;
+    return !state_is_measured_by_work(self->state) ||
+           work_metrics(&self->system->work, self->now_us).is_down;
 }
 
 static bool hold_fault(const struct row_step *self) {
@@ -572,7 +584,7 @@ static bool run_procedure(const struct row_step *self) {
             text_addf(&statement, " %s", node_name(node));
     }
 
-    const struct short_text target = target_words(self);
+    const struct short_text target = target_selector(self);
     return run_as(self, statement.data,
                   text_temp("call %s %s", action,
                             text_equal(target.data, "leader") ? "old-leader" : target.data));
@@ -581,7 +593,8 @@ static bool run_procedure(const struct row_step *self) {
 /* A restarted standby would hide that old ones no longer compete.  So the last step crashes it
  * together with the leader, unless it is the only one, which is left to grow old again. */
 static bool is_only_standby_new(const struct row_step *self) {
-    return self->fault->course == COURSE_NO_FAULT && set_count(state_copies(self->state)) == 2;
+    return self->fault->sequence == SEQUENCE_NO_FAULT &&
+           set_count(state_instances(self->state)) == 2;
 }
 
 /* Returns how long the recovery is observed at least.  A lease can still expire after a store has
@@ -589,7 +602,7 @@ static bool is_only_standby_new(const struct row_step *self) {
 static int64_t recovery_minimum_us(const struct row_step *self) {
     if (is_only_standby_new(self))
         return soak_us(self);
-    return self->system->is_store && (self->fault->is_total || self->fault->step != NULL)
+    return self->system->has_store && (self->fault->is_total_outage || self->fault->step != NULL)
                ? self->row->observation_us
                : 0;
 }
@@ -599,7 +612,7 @@ static bool check_recovery(const struct row_step *self) {
     struct phase_evidence *phase = &row->phase[PHASE_RECOVERY];
 
     /* A node may have to start, and TCP backs off for as long as the fault has lasted. */
-    if (self->is_new) {
+    if (self->is_first_call) {
         const int64_t fault_length_us = row->repair_us - row->phase[PHASE_FAULT].from_us;
         begin_phase(self, PHASE_RECOVERY,
                     timeout_us(self, self->state->ready_us +
@@ -614,7 +627,8 @@ static bool check_recovery(const struct row_step *self) {
 
     /* Without writes to read back, waiting for the deadline cannot change a failed row. */
     const bool is_decided = self->monitor->verdict.exit == EXIT_VIOLATED &&
-                            state_goes_by_work(self->state) && phase->served.first_us == TIME_NEVER;
+                            state_is_measured_by_work(self->state) &&
+                            phase->served.first_us == TIME_NEVER;
     if (!is_decided || self->now_us < back_us + row->observation_us)
         return false;
 
@@ -626,7 +640,7 @@ static bool check_recovery(const struct row_step *self) {
 
 /* Is a takeover the only way to see that the standbys are of any use? */
 static bool needs_last_step(const struct row_step *self) {
-    const bool has_only_roles = header_is_own_system(&self->monitor->header) &&
+    const bool has_only_roles = header_is_custom_system(&self->monitor->header) &&
                                 !self->setup->has_clients && !self->setup->has_app;
     return (self->system->has_roles_by_work || has_only_roles) && !self->state->has_many_leaders;
 }
@@ -639,9 +653,10 @@ static bool awaits_jobs(const struct row_step *self) {
         return false;
 
     const int64_t idle_us = work_idle_us(work, 0), from_us = self->row->step_us;
-    const bool is_break = self->now_us - work->copy[work->lock[0].worker].worked_us < idle_us / 3 &&
-                          set_is_empty(work->lock[0].open);
-    return self->now_us < jobs_open_us(&self->system->jobs, from_us) ||
+    const bool is_break =
+        self->now_us - work->instance[work->lock[0].worker].worked_us < idle_us / 3 &&
+        set_is_empty(work->lock[0].open);
+    return self->now_us < jobs_pending_until_us(&self->system->jobs, from_us) ||
            (!is_break && self->now_us < from_us + idle_us);
 }
 
@@ -655,13 +670,13 @@ static bool crash_leader(const struct row_step *self) {
     /* A crash frees every kind of lock, and no service can delay it. */
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
     text_add(&statements, "crash leader");
-    if (self->fault->course == COURSE_NO_FAULT && !is_only_standby_new(self))
+    if (self->fault->sequence == SEQUENCE_NO_FAULT && !is_only_standby_new(self))
         text_addf(&statements, " %s", node_name(set_first(row->targets)));
 
     /* The holder may have kept its token through a wipe, or drawn the same one from a counter that
      * was reset.  Only the token that an empty store gives to another copy shows which. */
     const struct tokens *tokens = &self->system->tokens;
-    if (tokens->lock[0].has_token && tokens->wiped_us > tokens->lock[0].taken_us)
+    if (tokens->lock[0].has_token && tokens->wiped_us > tokens->lock[0].acquired_us)
         text_add(&statements, "\ncrash store\nwipe store\nrevive store");
 
     row->summary = summary_of(self->state, self->now_us);
@@ -674,14 +689,14 @@ static bool crash_leader(const struct row_step *self) {
 static bool was_fault_too_short(const struct row_step *self) {
     const struct survey_row *row = self->row;
     const struct phase_evidence *last = &row->phase[PHASE_LAST_STEP];
-    const int64_t observed_us = self->fault->course == COURSE_NO_FAULT
+    const int64_t observed_us = self->fault->sequence == SEQUENCE_NO_FAULT
                                     ? soak_us(self) + row->observation_us
                                     : time_max(row->observation_us, row->plan.fault_time_us);
 
     return self->setup->is_failover_assumed && has_detected(self, last) &&
            row->phase[PHASE_FAULT].result == PHASE_PASSED &&
            row->phase[PHASE_FAILOVER].successor == NODE_NONE &&
-           last->takeover_us - store_back_us(self, last) > observed_us + excused_us(self, last);
+           last->takeover_us - store_back_us(self, last) > observed_us + cpu_wait_us(self, last);
 }
 
 static bool check_last_step(const struct row_step *self) {
@@ -723,33 +738,33 @@ static bool choose_node(const struct row_step *self) {
         row->leader != NODE_NONE ? set_without(pending, row->leader) : pending;
 
     row->is_rolling = true;
-    row->turn =
+    row->rolling_node =
         set_first(survey_upgrades(self->fault) && !set_is_empty(followers) ? followers : pending);
-    row->restarted = set_with(row->restarted, row->turn);
+    row->restarted = set_with(row->restarted, row->rolling_node);
     return true;
 }
 
 /* An upgrade counts only once the running server has reported its new version. */
 static bool check_version(const struct row_step *self) {
     const struct server_settings *settings = &self->system->settings;
-    const uint8_t node = self->row->turn;
-    const char *version = settings->version[node], *wanted = self->setup->upgrade_version;
+    const uint8_t node = self->row->rolling_node;
+    const char *version = settings->version[node], *expected = self->setup->upgrade_version;
     const int64_t last_us = self->row->step_us + timeout_us(self, 0);
-    if (!is_upgrading(self->row) || !self->setup->tells_settings)
+    if (!is_upgrading(self->row) || !self->setup->reports_settings)
         return true;
 
     if (!set_has(settings->has_current_version, node))
         return self->now_us < last_us
                    ? wait_for(self, "the new version", last_us)
-                   : miss_upgrade(self, text_temp("%s reports no version", node_name(node)));
-    if (text_equal(version, settings->first_version[node]) && !text_equal(version, wanted))
-        return miss_upgrade(self, text_temp("%s still runs %s", node_name(node), version));
+                   : abort_upgrade(self, text_temp("%s reports no version", node_name(node)));
+    if (text_equal(version, settings->first_version[node]) && !text_equal(version, expected))
+        return abort_upgrade(self, text_temp("%s still runs %s", node_name(node), version));
     return true;
 }
 
 /* Goes back to the step after the baseline, until each node has had its turn. */
 static bool repeat_for_next_node(const struct row_step *self) {
-    if (set_count(pending_nodes(self)) > (self->fault->course == COURSE_MIXED ? 1 : 0))
+    if (set_count(pending_nodes(self)) > (self->fault->sequence == SEQUENCE_MIXED_VERSIONS ? 1 : 0))
         self->row->step = 0;
     return true;
 }
@@ -758,7 +773,7 @@ static bool repeat_for_next_node(const struct row_step *self) {
 static bool end_upgrades(const struct row_step *self) {
     struct survey_row *row = self->row;
     if (row->leader == NODE_NONE || !set_has(pending_nodes(self), row->leader))
-        return miss_upgrade(self, "the leadership has already moved to an upgraded node");
+        return abort_upgrade(self, "the leadership has already moved to an upgraded node");
 
     row->is_rolling = false;
     row->fault_us = row->repair_us = TIME_NEVER;
@@ -773,7 +788,7 @@ static bool end_upgrades(const struct row_step *self) {
 
 typedef bool step_function(const struct row_step *self);
 
-static step_function *const lasting_steps[] = {
+static step_function *const sustained_steps[] = {
     check_baseline, inject,         check_effect, check_failover,  hold_fault, repair,
     run_procedure,  check_recovery, crash_leader, check_last_step, NULL,
 };
@@ -801,10 +816,10 @@ static step_function *const mixed_steps[] = {
 /* Returns NULL at the end.  Only after a missed failover does a row go on, to count the losses. */
 static step_function *current_step(const struct survey_row *self) {
     static step_function *const *const steps[] = {
-        [COURSE_LASTING] = lasting_steps, [COURSE_EACH_LINK] = lasting_steps,
-        [COURSE_RESTART] = restart_steps, [COURSE_NO_FAULT] = restart_steps,
-        [COURSE_ROLLING] = rolling_steps, [COURSE_UPGRADE] = rolling_steps,
-        [COURSE_MIXED] = mixed_steps,
+        [SEQUENCE_FAILOVER] = sustained_steps,   [SEQUENCE_EACH_LINK] = sustained_steps,
+        [SEQUENCE_RESTART] = restart_steps,      [SEQUENCE_NO_FAULT] = restart_steps,
+        [SEQUENCE_ROLLING] = rolling_steps,      [SEQUENCE_UPGRADE] = rolling_steps,
+        [SEQUENCE_MIXED_VERSIONS] = mixed_steps,
     };
 
     for (enum survey_phase i = 0; i < SURVEY_PHASES; i++) {
@@ -814,7 +829,7 @@ static step_function *current_step(const struct survey_row *self) {
             return NULL;
     }
 
-    return steps[self->plan.fault->survey->course][self->step];
+    return steps[self->plan.fault->survey->sequence][self->step];
 }
 
 struct survey_action survey_row_next(struct survey_row *self, const struct monitor *monitor,
@@ -830,10 +845,10 @@ struct survey_action survey_row_next(struct survey_row *self, const struct monit
                              .out = &action };
 
     self->script_us = time_min(self->script_us, now_us);
-    service_log_time(&self->service, &monitor->state, now_us);
+    service_log_tick(&self->service, &monitor->state, now_us);
 
     for (step_function *run; (run = current_step(self)) != NULL;) {
-        step.is_new = self->step_us == TIME_NEVER;
+        step.is_first_call = self->step_us == TIME_NEVER;
         self->step_us = time_min(self->step_us, now_us);
         if (!run(&step))
             return action;
@@ -852,7 +867,7 @@ struct survey_action survey_row_next(struct survey_row *self, const struct monit
 
 /* ---- events and results ---- */
 
-void survey_row_begin(struct survey_row *self, struct survey_plan plan) {
+void survey_row_init(struct survey_row *self, struct survey_plan plan) {
     *self = (struct survey_row){ .plan = plan,
                                  .fault_us = TIME_NEVER,
                                  .repair_us = TIME_NEVER,
@@ -861,7 +876,7 @@ void survey_row_begin(struct survey_row *self, struct survey_plan plan) {
                                  .leader = NODE_NONE };
     for (enum survey_phase i = 0; i < SURVEY_PHASES; i++)
         self->phase[i].leader = self->phase[i].successor = NODE_NONE;
-    service_log_begin(&self->service);
+    service_log_init(&self->service);
 }
 
 /* Takes a command of the fault. */
@@ -873,25 +888,26 @@ static void note_injection(struct survey_row *self, const struct state *state,
     if (self->fault_us == TIME_NEVER) {
         phase->leader = self->leader; /* it may have changed during `wait job` */
         self->fault_us = event->t_us;
-        self->down_before_us = writes_cost(&system_state(state)->writes, 0, event->t_us).paused_us;
+        self->down_before_us =
+            writes_metrics(&system_state(state)->writes, 0, event->t_us).downtime_us;
         service_log_fault(&self->service, state, &event->command);
     }
 
-    if (fault->course == COURSE_EACH_LINK)
+    if (fault->sequence == SEQUENCE_EACH_LINK)
         self->targets = set_with(set_of(self->link.end[0].node), self->link.end[1].node);
     else if (self->is_rolling || fault->target != NULL || phase->leader == NODE_NONE)
-        self->targets = event->command.who;
+        self->targets = event->command.nodes;
     else
         self->targets = set_of(phase->leader);
 }
 
 static void note_call(struct operator_call *call, const struct event *event) {
     const enum action_stage stage = system_event(event)->action_stage;
-    if (!action_has_ended(event) || !text_equal(event->own_name, call->action.data))
+    if (!action_has_ended(event) || !text_equal(event->custom_name, call->action.data))
         return;
 
     if (set_is_empty(call->failed))
-        text_copy(call->output, sizeof call->output, event->own_text);
+        text_copy(call->output, sizeof call->output, event->custom_text);
     if (stage != ACTION_DONE)
         call->failed = set_with(call->failed, event->node);
     call->nodes = set_with(call->nodes, event->node);
@@ -905,7 +921,7 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
 
     if (is_injecting && event->kind == EVENT_COMMAND && command_disturbs(&event->command) &&
         (system_command_kind(&event->command) != SYSTEM_COMMAND_CALL ||
-         action_restarts_node(action_of(&event->command))))
+         action_restarts_node(command_action(&event->command))))
         note_injection(self, state, event);
     if (system_event_kind(event) == SYSTEM_EVENT_ACTION)
         note_call(is_injecting ? &self->preparation : &self->procedure, event);
@@ -917,7 +933,7 @@ void survey_row_event(struct survey_row *self, const struct monitor *monitor,
     /* A fenced node is the system's answer to the fault, and not its impact. */
     const struct state_node *node = event->node < NODES_MAX ? &state->node[event->node] : NULL;
     if (event->kind != EVENT_STOP || node == NULL || node->stop_cause != STOP_BY_PEER)
-        impacts_event(&self->impacts, event, node != NULL && node->began_empty);
+        impacts_event(&self->impacts, event, node != NULL && node->started_empty);
 
     self->elections += event->kind == EVENT_LEASE;
     service_log_event(&self->service, state, event, self->repair_us != TIME_NEVER);

@@ -60,11 +60,11 @@ struct phase_evidence {
     enum phase_result result;
     enum phase_gap gap;
     int64_t from_us, until_us;
-    int64_t timeout_us;   /* without the extension for a busy machine */
-    bool was_overloaded;  /* the wait for a core exceeded the longest extension */
-    struct streak served; /* the last one */
-    bool has_served;      /* some streak has lasted a whole window */
-    int64_t cluster_us;   /* since when only the application is awaited, or 0 */
+    int64_t timeout_us;           /* without the extension for a busy machine */
+    bool was_overloaded;          /* the wait for a core exceeded the longest extension */
+    struct streak served;         /* the last one */
+    bool has_served;              /* some streak has lasted a whole window */
+    int64_t cluster_recovered_us; /* since when only the application is awaited, or 0 */
 
     uint8_t leader, successor; /* when it began, and the first other one; each may be NODE_NONE */
     int64_t takeover_us;       /* when the successor was first seen */
@@ -82,13 +82,13 @@ struct operator_call {
 };
 
 struct survey_plan {
-    const struct fault_form *fault;
+    const struct fault_template *fault;
     int64_t fault_time_us; /* --set fault-time, or 0 */
 };
 
 struct survey_row {
     struct survey_plan plan;
-    struct survey_link link; /* for COURSE_EACH_LINK; the caller sets it before the fault */
+    struct survey_link link; /* for SEQUENCE_EACH_LINK; the caller sets it before the fault */
 
     struct phase_evidence phase[SURVEY_PHASES];
     enum survey_phase current; /* the one that began last */
@@ -109,16 +109,16 @@ struct survey_row {
 
     /* The rest is private. */
     int step;
-    int64_t step_us; /* when that began, or TIME_NEVER until the last action is done */
-    bool is_rolling; /* the nodes are being restarted in turn */
-    uint8_t turn;    /* which of them */
-    uint8_t leader;  /* before the latest event */
+    int64_t step_us;      /* when that began, or TIME_NEVER until the last action is done */
+    bool is_rolling;      /* the nodes are being restarted in turn */
+    uint8_t rolling_node; /* which of them */
+    uint8_t leader;       /* before the latest event */
     int64_t script_us, acted_us, compared_us, probed_us, unhealthy_us;
 };
 
 struct survey_action {
     enum survey_action_kind {
-        SURVEY_WAIT,    /* for `waits_for` */
+        SURVEY_WAIT,    /* for `wait_description` */
         SURVEY_RUN,     /* `statements`, which are a scenario */
         SURVEY_COMPARE, /* the members' data */
         SURVEY_REPORT,  /* `phase`, which has ended */
@@ -126,11 +126,11 @@ struct survey_action {
     } kind;
     char statements[2 * SURVEY_STATEMENTS_BYTES];
     enum survey_phase phase;
-    const char *waits_for;         /* static storage */
+    const char *wait_description;  /* static storage */
     int64_t since_us, deadline_us; /* of that wait; the latter may be TIME_NEVER */
 };
 
-void survey_row_begin(struct survey_row *self, struct survey_plan plan);
+void survey_row_init(struct survey_row *self, struct survey_plan plan);
 /* Takes the next event, after the monitor has. */
 void survey_row_event(struct survey_row *self, const struct monitor *monitor,
                       const struct event *event);

@@ -20,16 +20,16 @@
 struct survey_observer {
     struct campaign_run *job;
     struct survey_row *row;
-    struct survey_board *board;
+    struct survey_shared *shared;
     bool has_ended;
     int64_t resume_us; /* the row does not advance before this */
     struct scenario scenario;
 };
 
 /* Leaves the run without a verdict.  It winds down once the note has become an event. */
-static void give_up(struct survey_observer *self, struct run *run, const char *why) {
+static void give_up(struct survey_observer *self, struct run *run, const char *reason) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
-    text_copy(note.note, sizeof note.note, why);
+    text_copy(note.note, sizeof note.note, reason);
     run_submit(run, &note);
     self->has_ended = true;
 }
@@ -41,21 +41,21 @@ static void choose_link(struct survey_observer *self, struct run *run) {
 
     struct survey_links links;
     survey_links_find(&links, state, state_leader(state, session->now_us),
-                      header_is_own_system(&session->header));
+                      header_is_custom_system(&session->header));
     const int to_last = survey_links_to_last_follower(&links);
-    if (!atomic_exchange(&self->board->has_started, true)) {
-        self->board->can_move_leader = to_last >= 0 && !state->has_many_leaders &&
-                                       !setup->moves_first_leader &&
-                                       action_is_listed(setup->actions, VERB_RESIGN);
-        self->board->link_count = links.count;
+    if (!atomic_exchange(&self->shared->has_started, true)) {
+        self->shared->can_move_leader = to_last >= 0 && !state->has_many_leaders &&
+                                        !setup->moves_first_leader &&
+                                        action_is_listed(setup->actions, VERB_RESIGN);
+        self->shared->link_count = links.count;
     }
 
-    if (self->row->plan.fault->survey->course != COURSE_EACH_LINK)
+    if (self->row->plan.fault->survey->sequence != SEQUENCE_EACH_LINK)
         return;
 
     /* The row after the last link is that with another leader. */
-    const int part = (int)self->job->place.part;
-    const int index = part > 0 && part == self->board->link_count ? to_last : part;
+    const int part = (int)self->job->order.part;
+    const int index = part > 0 && part == self->shared->link_count ? to_last : part;
     if (index < 0 || index >= links.count) {
         give_up(self, run, "its cluster has other roles than the first one");
         return;
@@ -84,8 +84,8 @@ static void report_phase(const struct survey_row *row, enum survey_phase which, 
 static void end_row(struct survey_observer *self, struct run *run) {
     const enum survey_phase missed = survey_row_missed_phase(self->row);
     self->has_ended = true;
-    if (missed == SURVEY_PHASES || run_session(run)->monitor.verdict.exit != EXIT_HOLDS) {
-        run_last_until(run, 0);
+    if (missed == SURVEY_PHASES || run_session(run)->monitor.verdict.exit != EXIT_PASS) {
+        run_set_min_duration(run, 0);
         return;
     }
 
@@ -101,7 +101,7 @@ static void advance(struct survey_observer *self, struct run *run) {
 
     switch (action.kind) {
     case SURVEY_WAIT:
-        run_wait_for(run, action.waits_for, action.since_us, action.deadline_us);
+        run_report_wait(run, action.wait_description, action.since_us, action.deadline_us);
         break;
     case SURVEY_RUN:
         survey_statements_parse(action.statements, &self->scenario);
@@ -126,23 +126,23 @@ static void advance(struct survey_observer *self, struct run *run) {
     }
 }
 
-static int64_t steer(void *context, struct run *run) {
+static int64_t on_poll(void *context, struct run *run) {
     struct survey_observer *self = context;
     const struct session *session = run_session(run);
     const struct monitor *monitor = &session->monitor;
-    const bool is_idle = session->player.index == session->player.count &&
+    const bool is_idle = session->runner.index == session->runner.count &&
                          session->pending_next == session->pending_count;
 
     if (!state_is_ready(&monitor->state))
         return TIME_NEVER;
 
     /* A violation can displace the note of give_up(), so any verdict ends the wait for that. */
-    const bool has_verdict = monitor->verdict.exit != EXIT_HOLDS;
+    const bool has_verdict = monitor->verdict.exit != EXIT_PASS;
     if (monitor->has_error && has_verdict)
         run_end(run);
     else if (monitor->gave_up[0] != '\0' || monitor->verdict.commands_failed > 0 ||
              (self->has_ended && has_verdict))
-        run_last_until(run, 0);
+        run_set_min_duration(run, 0);
     else if (is_idle && !self->has_ended && session->now_us >= self->resume_us)
         advance(self, run);
 
@@ -159,23 +159,23 @@ static void on_event(void *context, struct run *run, const struct event *event) 
         choose_link(self, run);
 }
 
-void survey_run_play(struct campaign_run *run, struct survey_board *board) {
+void survey_run_execute(struct campaign_run *run, struct survey_shared *shared) {
     struct survey_observer *self = calloc(1, sizeof *self);
     if (self == NULL) {
-        run_result_of_error(ERR_NO_MEMORY, NULL, &run->result);
+        run_result_from_error(ERR_NO_MEMORY, NULL, &run->result);
         return;
     }
 
     self->job = run;
-    self->row = run->own;
-    self->board = board;
-    survey_row_begin(self->row, self->row->plan);
+    self->row = run->private_data;
+    self->shared = shared;
+    survey_row_init(self->row, self->row->plan);
 
-    const struct run_observer observer = { self, .after = on_event, .steer = steer };
+    const struct run_observer observer = { self, .after = on_event, .before_step = on_poll };
     struct run_spec spec = run->spec;
-    spec.for_us = TIME_NEVER;
+    spec.min_duration_us = TIME_NEVER;
     spec.skips_member_check = true; /* the recovery phase includes it */
-    run_play(&spec, &observer, &run->result);
+    run_execute(&spec, &observer, &run->result);
 
     free(self);
 }

@@ -8,49 +8,49 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/state.h"
 
-void service_log_begin(struct service_log *self) {
+void service_log_init(struct service_log *self) {
     *self = (struct service_log){ .moves = { .holder = NODE_NONE, .shortest_us = TIME_NEVER },
-                                  .store_away_us = TIME_PAST };
+                                  .store_down_us = TIME_PAST };
 }
 
 /* The holder is the copy that was last to begin a stretch of work. */
 static void track_moves(struct lock_moves *self, const struct work *work) {
-    const struct work_stretch *stretch = work->lock[0].stretch;
+    const struct work_interval *period = work->lock[0].interval;
     if (work_has_breaks(work, 0)) /* its copies may take turns */
         return;
 
     uint8_t holder = 0;
     for (uint8_t i = 1; i < NODES_MAX; i++) {
-        if (stretch[i].first_us > stretch[holder].first_us)
+        if (period[i].first_us > period[holder].first_us)
             holder = i;
     }
 
     if (self->holder != NODE_NONE && self->holder != holder) {
-        const int64_t held_us = stretch[holder].first_us - self->last_us;
+        const int64_t held_us = period[holder].first_us - self->last_us;
         if (self->count++ > 0) {
             self->shortest_us = time_min(self->shortest_us, held_us);
             self->longest_us = time_max(self->longest_us, held_us);
         }
-        self->last_us = stretch[holder].first_us;
+        self->last_us = period[holder].first_us;
     }
     self->holder = holder;
 }
 
-void service_log_time(struct service_log *self, const struct state *state, int64_t now_us) {
+void service_log_tick(struct service_log *self, const struct state *state, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
-    if (state_store_is_away(state)) {
-        self->store_away_us = now_us;
+    if (state_store_is_unavailable(state)) {
+        self->store_down_us = now_us;
         self->exits = 0;
     }
 
-    if (!system_state(state)->is_store || self->closed_us > 0)
+    if (!system_state(state)->has_store || self->closed_us > 0)
         return;
     if (!self->has_fault)
         track_moves(&self->moves, work);
 
     /* The part of an outage before the return of the store is not the service's. */
-    const struct work_gap gap = work_cost(work, now_us).last;
-    const int64_t from_us = time_max(gap.from_us, self->store_away_us);
+    const struct work_gap gap = work_metrics(work, now_us).last;
+    const int64_t from_us = time_max(gap.from_us, self->store_down_us);
     const int64_t length_us = gap.from_us + gap.length_us - from_us;
     if (length_us > self->outage.length_us)
         self->outage = (struct work_gap){ from_us, length_us };
@@ -66,14 +66,14 @@ void service_log_fault(struct service_log *self, const struct state *state,
 void service_log_event(struct service_log *self, const struct state *state,
                        const struct event *event, bool is_repaired) {
     if (set_has(state_store(state), event->node)) {
-        self->is_store_wiped |= state->node[event->node].began_empty;
+        self->is_store_wiped |= state->node[event->node].started_empty;
         self->has_store_moved |= event->kind == EVENT_ROLE && event->node != self->store_leader &&
                                  text_equal(event->role_name, ROLE_NAME_STORE_LEADER);
     }
 
     if (is_repaired && system_event_kind(event) == SYSTEM_EVENT_EXIT) {
         self->exits++;
-        text_copy(self->last_output, sizeof self->last_output, event->own_text);
+        text_copy(self->last_output, sizeof self->last_output, event->custom_text);
     }
 }
 
@@ -83,6 +83,6 @@ void service_log_close(struct service_log *self, const struct state *state, int6
 
     self->closed_us = now_us;
     self->work = system_state(state)->work;
-    self->has_split_brain = state->broken[PROPERTY_S2] > 0;
+    self->has_split_brain = state->violation_counts[PROPERTY_SINGLE_LEADER] > 0;
     self->is_still_split = !set_is_empty(work_split_at(&self->work, now_us));
 }

@@ -24,7 +24,7 @@ struct service_log {
     enum command_kind fault_command; /* the first */
 
     uint8_t store_leader;  /* before the fault */
-    int64_t store_away_us; /* the last time at which the store did not serve, or TIME_PAST */
+    int64_t store_down_us; /* the last time at which the store did not serve, or TIME_PAST */
     bool has_store_moved;  /* another node of the store has become its leader */
     bool is_store_wiped;   /* it has come back empty */
 
@@ -38,9 +38,9 @@ struct service_log {
     bool has_split_brain, is_still_split;
 };
 
-void service_log_begin(struct service_log *self);
+void service_log_init(struct service_log *self);
 /* Call this as time passes. */
-void service_log_time(struct service_log *self, const struct state *state, int64_t now_us);
+void service_log_tick(struct service_log *self, const struct state *state, int64_t now_us);
 /* Takes the first command of the fault, and then each event. */
 void service_log_fault(struct service_log *self, const struct state *state,
                        const struct command *command);

@@ -23,65 +23,68 @@
 #include "systems/subject/trace/action.h"
 #include "systems/subject/trace/setup.h"
 
-#define LOOK_US (20 * US_PER_MS) /* for the end of an episode, which has no event */
+#define POLL_US (20 * US_PER_MS) /* for the end of an episode, which has no event */
 
 /* Too large for the stack. */
-struct trial_watch {
+struct trial_observer {
     struct cluster_trial *trial;
     struct schedule_script script;
     struct scenario scenario;
-    int struck;
+    int injected;
     int64_t end_us; /* a failover after the run has failed, or TIME_NEVER */
 };
 
 void cluster_trial_prepare(const struct schedule *schedule, struct trace_header *header) {
     /* Only the runs that move a clock pay for tracing. */
     for (int i = 0; i < schedule->count; i++)
-        system_setup(header)->movable_clocks |= schedule->fault[i].form->family == FAMILY_CLOCK;
+        system_setup(header)->movable_clocks |=
+            schedule->fault[i].definition->family == FAMILY_CLOCK;
 }
 
 static void follow_commands(void *context, struct run *run, const struct event *event) {
-    struct trial_watch *self = context;
+    struct trial_observer *self = context;
     struct cluster_trial *trial = self->trial;
-    const struct player *player = &run_session(run)->player;
-    if (event->kind != EVENT_COMMAND || player->stage != STAGE_EFFECT)
+    const struct runner *runner = &run_session(run)->runner;
+    if (event->kind != EVENT_COMMAND || runner->stage != STAGE_EFFECT)
         return;
 
-    while (self->struck < trial->schedule.count &&
-           self->script.strikes[self->struck] <= player->index)
-        self->struck++;
-    trial->has_reached_last_step = player->index >= self->script.last_step;
+    while (self->injected < trial->schedule.count &&
+           self->script.injections[self->injected] <= runner->index)
+        self->injected++;
+    trial->has_reached_last_step = runner->index >= self->script.final_crash;
 
     /* The player notes a wait that was in vain. */
-    trial->has_lost_node |= command_is_note(&event->command, NOTE_REMARK) &&
-                            player->line[player->index].statement.condition.kind == CONDITION_READY;
+    trial->has_lost_node |=
+        command_is_note(&event->command, NOTE_PLAIN) &&
+        runner->lines[runner->index].statement.condition.kind == CONDITION_READY;
 }
 
 /* Are the checks of an episode over, and has what comes next yet to begin? */
-static bool is_between_episodes(const struct trial_watch *self, const struct player *player) {
+static bool is_between_episodes(const struct trial_observer *self, const struct runner *runner) {
     const struct schedule *schedule = &self->trial->schedule;
-    if (player->stage != STAGE_NEXT || player->index == player->count)
+    if (runner->stage != STAGE_NEXT || runner->index == runner->count)
         return false;
-    if (self->struck == schedule->count)
-        return player->index == self->script.last_step;
+    if (self->injected == schedule->count)
+        return runner->index == self->script.final_crash;
 
-    return schedule->fault[self->struck].moment == MOMENT_SETTLED &&
-           player->index == self->script.strikes[self->struck];
+    return schedule->fault[self->injected].trigger == TRIGGER_STABLE &&
+           runner->index == self->script.injections[self->injected];
 }
 
 /* The repair may lose more writes, and a split brain may yet turn out to have lost some. */
 static bool may_lose_writes(const struct session *session) {
     const struct main_failure *failure = &session->monitor.main_failure;
     return header_limits_losses(&session->header) && failure->is_violation &&
-           (failure->property == PROPERTY_W1 || failure->property == PROPERTY_W2 ||
-            failure->property == PROPERTY_S2);
+           (failure->property == PROPERTY_DURABILITY ||
+            failure->property == PROPERTY_STORE_DURABILITY ||
+            failure->property == PROPERTY_SINGLE_LEADER);
 }
 
-static int64_t steer(void *context, struct run *run) {
-    struct trial_watch *self = context;
+static int64_t on_poll(void *context, struct run *run) {
+    struct trial_observer *self = context;
     const struct session *session = run_session(run);
     const bool has_failed = session->monitor.verdict.exit == EXIT_VIOLATED;
-    if (!has_failed && !session->monitor.is_in_doubt && !self->trial->has_lost_node)
+    if (!has_failed && !session->monitor.is_failure_uncertain && !self->trial->has_lost_node)
         return TIME_NEVER;
 
     if (has_failed && self->end_us == TIME_NEVER)
@@ -89,20 +92,22 @@ static int64_t steer(void *context, struct run *run) {
     const bool is_over = has_failed && session->now_us >= self->end_us && !may_lose_writes(session);
 
     /* Without a scenario the run ends like any other: the clients read their writes back. */
-    if (is_over || is_between_episodes(self, &session->player))
+    if (is_over || is_between_episodes(self, &session->runner))
         run_switch_scenario(run, NULL);
     if (is_over)
         run_end(run);
-    return session->now_us + LOOK_US;
+    return session->now_us + POLL_US;
 }
 
 /* Does the system declare that a member needs an operator after such a fault? */
 static bool has_procedure(const struct trace_header *header, enum fault_family family) {
-    const struct fault_form *form;
-    for (int i = 0; (form = fault_form_at(header->subject, i)) != NULL; i++) {
-        if (action_for_fault(system_setup(header)->procedures, form->name).data[0] == '\0')
+    const struct fault_template *definition;
+    for (int i = 0; (definition = fault_template_at(header->subject, i)) != NULL; i++) {
+        if (action_for_fault(system_setup(header)->procedures, definition->name).data[0] == '\0')
             continue;
-        if (fault_form_named(header->subject, form->like != NULL ? form->like : form->name)
+        if (fault_template_by_name(header->subject, definition->based_on != NULL
+                                                        ? definition->based_on
+                                                        : definition->name)
                 ->family == family)
             return true;
     }
@@ -114,20 +119,20 @@ static bool has_procedure(const struct trace_header *header, enum fault_family f
  * declare any. */
 static bool may_need_operator(const struct schedule *schedule, const struct trace_header *header) {
     for (int i = 0; i < schedule->count; i++) {
-        const struct fault_form *form = schedule->fault[i].form;
-        if (header_is_own_system(header) ? form_has(form, TRAIT_DAMAGES)
-                                         : has_procedure(header, form->family))
+        const struct fault_template *definition = schedule->fault[i].definition;
+        if (header_is_custom_system(header) ? fault_template_has(definition, TRAIT_DAMAGES)
+                                            : has_procedure(header, definition->family))
             return true;
     }
 
     return false;
 }
 
-void cluster_trial_play(struct cluster_trial *trial, const struct run_spec *spec,
-                        struct run_result *out) {
-    struct trial_watch *self = calloc(1, sizeof *self);
+void cluster_trial_execute(struct cluster_trial *trial, const struct run_spec *spec,
+                           struct run_result *out) {
+    struct trial_observer *self = calloc(1, sizeof *self);
     if (self == NULL) {
-        run_result_of_error(ERR_NO_MEMORY, NULL, out);
+        run_result_from_error(ERR_NO_MEMORY, NULL, out);
         return;
     }
 
@@ -139,9 +144,10 @@ void cluster_trial_play(struct cluster_trial *trial, const struct run_spec *spec
     struct run_spec scripted = *spec;
     scripted.scenario = &self->scenario;
     scripted.skips_member_check = may_need_operator(&trial->schedule, &spec->header);
-    run_play(&scripted, &(struct run_observer){ self, .after = follow_commands, .steer = steer },
-             out);
+    run_execute(&scripted,
+                &(struct run_observer){ self, .after = follow_commands, .before_step = on_poll },
+                out);
 
-    trial->schedule.count = self->struck;
+    trial->schedule.count = self->injected;
     free(self);
 }

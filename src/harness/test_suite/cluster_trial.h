@@ -16,6 +16,6 @@ struct cluster_trial {
 /* Makes a header suit the schedule. */
 void cluster_trial_prepare(const struct schedule *schedule, struct trace_header *header);
 
-/* Calls run_play() with the scenario of the schedule. */
-void cluster_trial_play(struct cluster_trial *trial, const struct run_spec *spec,
-                        struct run_result *out);
+/* Calls run_execute() with the scenario of the schedule. */
+void cluster_trial_execute(struct cluster_trial *trial, const struct run_spec *spec,
+                           struct run_result *out);

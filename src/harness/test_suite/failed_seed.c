@@ -26,22 +26,22 @@
 #include "runtime/threads/waiting.h"
 
 /* Shrinking takes a few seconds, also where each life of a node is a new Python process. */
-enum { SHRINK_LIVES_MAX = 300, SHRINK_REUSED_LIVES_MAX = 2000 };
+enum { SHRINK_STARTS_MAX = 300, SHRINK_REUSED_STARTS_MAX = 2000 };
 
 /* The commands of a trial, played as a scenario. */
 struct rerun {
     struct scenario *scenario; /* owned */
     struct campaign_run *run;  /* held; NULL without memory */
     int faults;
-    const char *how; /* the words before that number */
-    unsigned needs;  /* the survivable faults among them, if they are shrunk */
+    const char *prefix;       /* the words before that number */
+    unsigned waivable_faults; /* the survivable faults among them, if they are shrunk */
 };
 
 /* A `recover` in a scenario is the user's demand, so one that the search has assumed is kept only
  * if the failure needs it. */
 static struct trace_header rerun_header(const struct trial *trial) {
-    struct trace_header header = plan_header(&trial->done, program_version);
-    if (header.programs.is_recover_assumed && trial->violation.property != PROPERTY_L1)
+    struct trace_header header = plan_header(&trial->recorded, program_version);
+    if (header.programs.is_recover_assumed && trial->violation.property != PROPERTY_RECOVERY)
         header.programs.recover_us = 0;
 
     header.programs.is_recover_assumed = false;
@@ -49,17 +49,17 @@ static struct trace_header rerun_header(const struct trial *trial) {
 }
 
 /* Programs get new processes, as they will from `run`. */
-static struct rerun rerun_play(const struct failed_seed *self, const struct trial *trial) {
-    const struct fault_plan *done = &trial->done;
-    struct rerun rerun = { trial_scenario(trial), .faults = plan_count_faults(done),
-                           .how = "with" };
+static struct rerun rerun_execute(const struct failed_seed *self, const struct trial *trial) {
+    const struct fault_plan *recorded = &trial->recorded;
+    struct rerun rerun = { trial_scenario(trial), .faults = plan_count_faults(recorded),
+                           .prefix = "with" };
     if (rerun.scenario == NULL)
         return rerun;
 
     const struct run_spec spec = { rerun_header(trial), rerun.scenario, .observes_last_fault = true,
-                                   .wants_account = true };
-    rerun.run = campaign_play_one(&(struct campaign){ 0 }, &spec);
-    self->reporter->results.lacks_memory |= rerun.run == NULL;
+                                   .collects_details = true };
+    rerun.run = campaign_execute_one(&(struct campaign){ 0 }, &spec);
+    self->reporter->results.is_out_of_memory |= rerun.run == NULL;
     return rerun;
 }
 
@@ -68,15 +68,16 @@ static void rerun_free(struct rerun *self) {
     free(self->scenario);
 }
 
-static bool fails_alike(const struct failed_seed *self, const struct rerun *rerun) {
+static bool has_same_failure(const struct failed_seed *self, const struct rerun *rerun) {
     const struct campaign_run *run = rerun->run;
-    return run != NULL && run->result.cause == CAUSE_VIOLATION && !test_run_is_void(&run->result) &&
+    return run != NULL && run->result.cause == CAUSE_VIOLATION &&
+           !test_run_was_interrupted(&run->result) &&
            run->result.failure[0].event.property == self->trial->violation.property;
 }
 
 /* A failure that a reused process has brought forward or put off is not that of its seed. */
 static bool fails_at_same_time(const struct failed_seed *self, const struct rerun *rerun) {
-    return fails_alike(self, rerun) &&
+    return has_same_failure(self, rerun) &&
            rerun->run->result.failure[0].event.t_us == self->trial->violation.t_us;
 }
 
@@ -86,52 +87,54 @@ static struct rerun shrink(const struct failed_seed *self, struct process_pool *
     struct {
         struct fault_plan plan;
         struct trial trial;
-    } *copy = malloc(sizeof *copy);
-    self->reporter->results.lacks_memory |= copy == NULL;
-    if (copy == NULL)
+    } *scratch = malloc(sizeof *scratch);
+    self->reporter->results.is_out_of_memory |= scratch == NULL;
+    if (scratch == NULL)
         return (struct rerun){ .run = NULL };
 
     const struct run_spec spec = {
         .deadline_us = time_plus(clock_now_us(), self->request->time_us),
-        .is_unwanted = pool != NULL ? pool_stop(pool) : NULL,
+        .is_cancelled = pool != NULL ? pool_stopped_flag(pool) : NULL,
     };
-    int lives =
-        self->plan->programs == NULL || pool != NULL ? SHRINK_REUSED_LIVES_MAX : SHRINK_LIVES_MAX;
-    copy->plan = *self->plan;
-    copy->trial = *self->trial;
+    int starts =
+        self->plan->programs == NULL || pool != NULL ? SHRINK_REUSED_STARTS_MAX : SHRINK_STARTS_MAX;
+    scratch->plan = *self->plan;
+    scratch->trial = *self->trial;
     programs_launcher.pool = pool;
 
     /* A program that misbehaves may take seconds to do so, and seldom needs a certain moment. */
-    if (self->trial->violation.property != PROPERTY_N1)
-        lives -= trial_shrink(&copy->trial, &copy->plan, &spec, lives / 2);
+    if (self->trial->violation.property != PROPERTY_NODE_PROTOCOL)
+        starts -= trial_shrink(&scratch->trial, &scratch->plan, &spec, starts / 2);
 
-    plan_adopt(&copy->plan, &copy->trial.done);
-    (void)trial_shrink(&copy->trial, &copy->plan, &spec, lives);
+    plan_from_recording(&scratch->plan, &scratch->trial.recorded);
+    (void)trial_shrink(&scratch->trial, &scratch->plan, &spec, starts);
     programs_launcher.pool = NULL;
 
     const bool is_cut_short = run_must_stop(&spec);
-    struct rerun small = rerun_play(self, &copy->trial);
-    small.how = is_cut_short ? "partly shrunk to" : "shrunk to";
-    for (int i = 0; i < small.faults && self->plan->programs != NULL; i++)
-        small.needs |= waiver_faults_of_command(&copy->trial.done.fault[i].command);
+    struct rerun shrunk = rerun_execute(self, &scratch->trial);
+    shrunk.prefix = is_cut_short ? "partly shrunk to" : "shrunk to";
+    for (int i = 0; i < shrunk.faults && self->plan->programs != NULL; i++)
+        shrunk.waivable_faults |=
+            waiver_faults_of_command(&scratch->trial.recorded.fault[i].command);
 
-    free(copy);
-    return small;
+    free(scratch);
+    return shrunk;
 }
 
 /* A program that has broken the protocol may have done so because its process was new. */
 static bool may_reuse(const struct failed_seed *self) {
-    return self->plan->programs != NULL && self->trial->violation.property != PROPERTY_N1 &&
-           pool_obstacle(self->pool) == OBSTACLE_NONE;
+    return self->plan->programs != NULL &&
+           self->trial->violation.property != PROPERTY_NODE_PROTOCOL &&
+           pool_blocker(self->pool) == BLOCKER_NONE;
 }
 
 static struct rerun shrink_soundly(const struct failed_seed *self) {
     if (may_reuse(self)) {
-        struct rerun small = shrink(self, self->pool);
-        if (may_reuse(self) && fails_alike(self, &small))
-            return small;
+        struct rerun shrunk = shrink(self, self->pool);
+        if (may_reuse(self) && has_same_failure(self, &shrunk))
+            return shrunk;
 
-        rerun_free(&small);
+        rerun_free(&shrunk);
     }
 
     return shrink(self, NULL);
@@ -140,64 +143,64 @@ static struct rerun shrink_soundly(const struct failed_seed *self) {
 /* ---- the entry ---- */
 
 static struct entry *add_entry(const struct failed_seed *self, const struct campaign_run *run,
-                               const char *remark) {
+                               const char *note) {
     struct results *results = &self->reporter->results;
-    const char *remarks = "";
-    results_add_lines(results, &remarks, remark);
+    const char *notes = "";
+    results_add_lines(results, &notes, note);
 
     struct entry *entry = run_entry_add(results, run, RANDOM_GROUP);
     if (entry == NULL)
         return NULL;
 
     entry->name = results_copy(results, self->run->name);
-    entry->place =
-        (struct run_place){ .position = TEST_SCENARIO_COUNT + self->run->place.position };
-    results_add_lines(results, &remarks, entry->remarks);
-    entry->remarks = remarks;
+    entry->order =
+        (struct run_order){ .position = TEST_SCENARIO_COUNT + self->run->order.position };
+    results_add_lines(results, &notes, entry->notes);
+    entry->notes = notes;
 
-    const bool is_lasting =
-        self->request->lasting == LASTING_YES && self->plan->aimed->leaves_faults;
-    test_add_repeat(results, entry, SEARCH_RANDOM, entry->seed, is_lasting ? "only" : NULL);
+    const bool is_permanent = self->request->permanent_faults == PERMANENT_YES &&
+                              self->plan->options->has_permanent_faults;
+    test_add_repeat(results, entry, SEARCH_RANDOM, entry->seed, is_permanent ? "only" : NULL);
     return entry;
 }
 
-static void tell_rerun(const struct failed_seed *self, const struct rerun *rerun) {
-    struct text remark = text_local(RUN_LINE_BYTES);
+static void report_rerun(const struct failed_seed *self, const struct rerun *rerun) {
+    struct text note = text_local(RUN_LINE_BYTES);
     if (rerun->faults == 0)
-        text_add(&remark, "found without any fault");
+        text_add(&note, "found without any fault");
     else
-        text_addf(&remark, "found by random faults, %s %d fault%s", rerun->how, rerun->faults,
+        text_addf(&note, "found by random faults, %s %d fault%s", rerun->prefix, rerun->faults,
                   plural((uint64_t)rerun->faults));
-    text_addf(&remark, " on %d nodes", rerun->run->spec.header.elect.nodes);
+    text_addf(&note, " on %d nodes", rerun->run->spec.header.elect.nodes);
 
-    struct entry *entry = add_entry(self, rerun->run, remark.data);
+    struct entry *entry = add_entry(self, rerun->run, note.data);
     struct text advice = text_local(RUN_LINE_BYTES);
-    waiver_advise(rerun->needs, &advice);
+    waiver_add_advice(rerun->waivable_faults, &advice);
     if (entry != NULL)
         results_add_lines(&self->reporter->results, &entry->advice, advice.data);
 
-    reporter_take(self->reporter, entry, rerun->run);
+    reporter_add(self->reporter, entry, rerun->run);
     if (entry != NULL)
         entry->scenario = NULL;
 }
 
-static void tell_shrunk(const struct failed_seed *self, const struct rerun *whole) {
+static void report_shrunk(const struct failed_seed *self, const struct rerun *original) {
     if (!self->request->limits.hides_progress)
-        waiting_headline("a run has failed; shrinking it", TIME_NEVER, "");
+        waiting_set_headline("a run has failed; shrinking it", TIME_NEVER, "");
 
-    struct rerun small = shrink_soundly(self);
-    waiting_end_headline();
+    struct rerun shrunk = shrink_soundly(self);
+    waiting_clear_headline();
 
-    tell_rerun(self, fails_alike(self, &small) ? &small : whole);
-    rerun_free(&small);
+    report_rerun(self, has_same_failure(self, &shrunk) ? &shrunk : original);
+    rerun_free(&shrunk);
 }
 
 /* The first run has left no trace.  If a program passes the second, that is its mistake. */
-static void tell_unrepeated(const struct failed_seed *self, const struct rerun *rerun) {
+static void report_unreproducible(const struct failed_seed *self, const struct rerun *rerun) {
     struct entry *entry = add_entry(
         self, self->run, "found by random faults; it could not be played again, so it is not kept");
     if (entry == NULL || self->plan->programs == NULL || rerun->run == NULL ||
-        rerun->run->result.cause != CAUSE_HELD)
+        rerun->run->result.cause != CAUSE_PASSED)
         return;
 
     entry->reason = "the program is not repeatable: it failed, but not again with the same input";
@@ -205,24 +208,24 @@ static void tell_unrepeated(const struct failed_seed *self, const struct rerun *
                     "compared, and a field that differs is named.\n";
 }
 
-bool failed_seed_tell(const struct failed_seed *self) {
+bool failed_seed_report(const struct failed_seed *self) {
     /* Twins slow shrinking down, and are needed only if the program itself has failed. */
-    if (self->trial->violation.property != PROPERTY_N1)
-        programs_end_twins(self->plan->seed);
+    if (self->trial->violation.property != PROPERTY_NODE_PROTOCOL)
+        programs_end_determinism_check(self->plan->seed);
 
-    struct rerun whole = rerun_play(self, self->trial);
-    if (self->has_used_pool && !fails_at_same_time(self, &whole)) {
-        rerun_free(&whole);
+    struct rerun original = rerun_execute(self, self->trial);
+    if (self->has_used_pool && !fails_at_same_time(self, &original)) {
+        rerun_free(&original);
         return false;
     }
 
-    if (!fails_alike(self, &whole))
-        tell_unrepeated(self, &whole);
-    else if (self->request->shrinks)
-        tell_shrunk(self, &whole);
+    if (!has_same_failure(self, &original))
+        report_unreproducible(self, &original);
+    else if (self->request->should_shrink)
+        report_shrunk(self, &original);
     else
-        tell_rerun(self, &whole);
+        report_rerun(self, &original);
 
-    rerun_free(&whole);
+    rerun_free(&original);
     return true;
 }

@@ -21,4 +21,4 @@ struct failed_seed {
 /* Plays it again with new processes, shrinks it, adds its entry, and keeps it.  Shrinking gets the
  * time of the test once more.  Returns false, and tells nothing, if it has used the pool and does
  * not come again. */
-bool failed_seed_tell(const struct failed_seed *self);
+bool failed_seed_report(const struct failed_seed *self);

@@ -24,7 +24,7 @@
 enum {
     EVENTS_MAX = 5000, /* of each phase */
     ELECTION_STEPS_MAX = 8,
-    FAILOVER_HOPS_LEAST = 20,
+    FAILOVER_HOPS_MIN = 20,
     SETTLING_HOPS = 5, /* in which the first heartbeats arrive */
 };
 
@@ -32,18 +32,19 @@ enum profile_phase { PROFILE_ELECTION, PROFILE_SETTLING, PROFILE_FAILOVER, PROFI
 
 struct profiler {
     struct program_profile *profile;
-    struct moments moments;
+    struct triggers triggers;
     int64_t instant_us; /* of the last event */
 
     enum profile_phase phase;
-    int64_t began_us;
+    int64_t start_us;
     int events, steps;
 };
 
-static void enter(struct profiler *self, const struct session *session, enum profile_phase phase) {
-    (void)moments_take(&self->moments, &session->monitor.state, MOMENT_REQUEST);
+static void enter_phase(struct profiler *self, const struct session *session,
+                        enum profile_phase phase) {
+    (void)triggers_consume(&self->triggers, &session->monitor.state, TRIGGER_REQUEST);
     self->phase = phase;
-    self->began_us = self->instant_us = session->now_us;
+    self->start_us = self->instant_us = session->now_us;
     self->events = self->steps = 0;
 }
 
@@ -53,16 +54,16 @@ static void follow_election(struct profiler *self, const struct session *session
     struct program_profile *profile = self->profile;
 
     if (event->t_us > self->instant_us)
-        self->steps += !set_is_empty(moments_take(&self->moments, state, MOMENT_REQUEST));
+        self->steps += !set_is_empty(triggers_consume(&self->triggers, state, TRIGGER_REQUEST));
     self->instant_us = event->t_us;
-    (void)moments_event(&self->moments, state, event);
+    (void)triggers_on_event(&self->triggers, state, event);
 
-    if (event->kind != EVENT_LEASE || !state_leads(state, event->node, event->t_us))
+    if (event->kind != EVENT_LEASE || !state_is_leader(state, event->node, event->t_us))
         return;
 
     profile->election_steps = self->steps < ELECTION_STEPS_MAX ? self->steps : ELECTION_STEPS_MAX;
-    profile->failover_us = time_max(profile->failover_us, event->t_us - self->began_us);
-    enter(self, session, self->phase + 1);
+    profile->failover_us = time_max(profile->failover_us, event->t_us - self->start_us);
+    enter_phase(self, session, self->phase + 1);
 }
 
 static void after_event(void *context, struct run *run, const struct event *event) {
@@ -71,13 +72,13 @@ static void after_event(void *context, struct run *run, const struct event *even
         return;
 
     if (event->kind == EVENT_ERROR || ++self->events > EVENTS_MAX)
-        enter(self, run_session(run), PROFILE_OVER);
+        enter_phase(self, run_session(run), PROFILE_OVER);
     else if (self->phase != PROFILE_SETTLING)
         follow_election(self, run_session(run), event);
 }
 
 static int64_t phase_end_us(const struct profiler *self, const struct trace_header *header) {
-    return self->began_us + (self->phase == PROFILE_SETTLING
+    return self->start_us + (self->phase == PROFILE_SETTLING
                                  ? SETTLING_HOPS * header->elect.timers.hop_us
                                  : header->programs.recover_us);
 }
@@ -87,31 +88,31 @@ static void kill_leader(struct run *run) {
     const struct command kill =
         command_for(COMMAND_KILL, state_leaders(&session->monitor.state, session->now_us));
 
-    if (!set_is_empty(kill.who))
+    if (!set_is_empty(kill.nodes))
         run_submit(run, &kill);
 }
 
 /* A run in which a program has failed is kept, so it ends as its scenario will. */
 static void finish(struct profiler *self, struct run *run) {
     const struct session *session = run_session(run);
-    self->profile->stores = self->moments.has_stored;
+    self->profile->uses_storage = self->triggers.has_stored;
     self->profile->has_memory = lockstep_has_memory(session->engine.sim);
     self->profile->survives = lockstep_survives(session->engine.sim);
 
     if (session->monitor.has_error)
-        run_last_until(run, self->began_us + 1);
+        run_set_min_duration(run, self->start_us + 1);
     else
         run_end(run);
 }
 
-static int64_t steer(void *context, struct run *run) {
+static int64_t on_poll(void *context, struct run *run) {
     struct profiler *self = context;
     const struct session *session = run_session(run);
 
     if (self->phase == PROFILE_SETTLING &&
         session->now_us >= phase_end_us(self, &session->header)) {
         kill_leader(run);
-        enter(self, session, PROFILE_FAILOVER);
+        enter_phase(self, session, PROFILE_FAILOVER);
     }
 
     const int64_t end_us = phase_end_us(self, &session->header);
@@ -120,14 +121,14 @@ static int64_t steer(void *context, struct run *run) {
         return TIME_NEVER;
     }
 
-    run_last_until(run, TIME_NEVER);
+    run_set_min_duration(run, TIME_NEVER);
     return end_us;
 }
 
 struct trace_header profile_header(const struct plan_options *options) {
     struct plan_options small = *options;
     small.nodes_min =
-        (uint8_t)time_min(time_max(TEST_USUAL_NODES, options->nodes_min), options->nodes_max);
+        (uint8_t)time_min(time_max(TEST_DEFAULT_NODES, options->nodes_min), options->nodes_max);
     small.nodes_max = small.nodes_min;
 
     struct fault_plan plan;
@@ -138,11 +139,12 @@ struct trace_header profile_header(const struct plan_options *options) {
     return header;
 }
 
-void profile_play(const struct run_spec *spec, struct program_profile *out,
-                  struct run_result *result) {
+void profile_measure(const struct run_spec *spec, struct program_profile *out,
+                     struct run_result *result) {
     struct profiler self = { .profile = out };
     *out = (struct program_profile){ .failover_us =
-                                         FAILOVER_HOPS_LEAST * spec->header.elect.timers.hop_us };
+                                         FAILOVER_HOPS_MIN * spec->header.elect.timers.hop_us };
 
-    run_play(spec, &(struct run_observer){ &self, .after = after_event, .steer = steer }, result);
+    run_execute(spec, &(struct run_observer){ &self, .after = after_event, .before_step = on_poll },
+                result);
 }

@@ -10,5 +10,5 @@
 struct trace_header profile_header(const struct plan_options *options);
 
 /* Plays a first election and one failover. */
-void profile_play(const struct run_spec *spec, struct program_profile *out,
-                  struct run_result *result);
+void profile_measure(const struct run_spec *spec, struct program_profile *out,
+                     struct run_result *result);

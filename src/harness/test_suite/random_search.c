@@ -35,7 +35,7 @@ enum {
     ROUND_SEEDS = 120,              /* of the next round; each further one has twice as many */
     ROUND_SEEDS_WITHOUT_MEMORY = 8, /* such runs are longer, and the scenarios wait for them */
     DOUBLINGS_MAX = 7,
-    SEEDS_PER_LASTING = 2, /* one run with lasting faults for so many others */
+    SEEDS_PER_PERMANENT = 2, /* one run with lasting faults for so many others */
 };
 
 /* The own bytes of a run. */
@@ -54,26 +54,26 @@ static void raise_total(struct results *results, enum test_total total, int64_t 
 static void count_run(struct results *results, const struct trial *trial,
                       const struct verdict *verdict) {
     results->total[TOTAL_RANDOM_RUNS]++;
-    results->total[TOTAL_LASTING_RUNS] += trial->done.leaves_faults;
+    results->total[TOTAL_PERMANENT_FAULT_RUNS] += trial->recorded.has_permanent_faults;
     results->total[TOTAL_TAKEOVER_RUNS] += set_count(trial->leaders) > 1;
-    results->total[TOTAL_FAULTS] += plan_count_faults(&trial->done);
-    results->total[TOTAL_SITUATIONS] |= (int64_t)trial->seen;
+    results->total[TOTAL_FAULTS] += plan_count_faults(&trial->recorded);
+    results->total[TOTAL_SITUATIONS] |= (int64_t)trial->situations;
 
     raise_total(results, TOTAL_WORST_FAILOVER, verdict->summary.failover_us);
-    raise_total(results, TOTAL_WORST_OUTAGE, verdict->summary.longest.length_us);
+    raise_total(results, TOTAL_WORST_OUTAGE, verdict->summary.longest_outage.length_us);
     raise_total(results, TOTAL_WORST_SPLIT_BRAIN, verdict->summary.split_brain_us);
-    raise_total(results, TOTAL_WORST_LINGERING, summary_lingering_us(&verdict->summary));
+    raise_total(results, TOTAL_WORST_STALE_LEADER, summary_stale_leader_us(&verdict->summary));
     raise_total(results, TOTAL_WORST_RECOVERY, trial->recovered_us);
 
-    results_add_checked(results, &verdict->unjudged);
+    results_add_checked(results, &verdict->unchecked);
 }
 
 /* Takes back all that count_run() has added up for a program. */
-static void forget_runs(struct results *results) {
+static void reset_totals(struct results *results) {
     static const enum test_total totals[] = {
-        TOTAL_RANDOM_RUNS,     TOTAL_LASTING_RUNS,   TOTAL_FAULTS,
-        TOTAL_WORST_FAILOVER,  TOTAL_WORST_OUTAGE,   TOTAL_WORST_SPLIT_BRAIN,
-        TOTAL_WORST_LINGERING, TOTAL_WORST_RECOVERY, TOTAL_TAKEOVER_RUNS,
+        TOTAL_RANDOM_RUNS,        TOTAL_PERMANENT_FAULT_RUNS, TOTAL_FAULTS,
+        TOTAL_WORST_FAILOVER,     TOTAL_WORST_OUTAGE,         TOTAL_WORST_SPLIT_BRAIN,
+        TOTAL_WORST_STALE_LEADER, TOTAL_WORST_RECOVERY,       TOTAL_TAKEOVER_RUNS,
     };
 
     for (size_t i = 0; i < COUNT_OF(totals); i++)
@@ -83,14 +83,14 @@ static void forget_runs(struct results *results) {
 /* ---- the campaign of a series ---- */
 
 static bool may_reuse(const struct random_search *self) {
-    return self->reuses && pool_obstacle(self->pool) == OBSTACLE_NONE;
+    return self->reuses_processes && pool_blocker(self->pool) == BLOCKER_NONE;
 }
 
 static bool must_start_over(const struct random_search *self) {
-    return self->reuses && pool_is_tainted(self->pool);
+    return self->reuses_processes && pool_is_tainted(self->pool);
 }
 
-static bool wants(const struct campaign *campaign, const struct campaign_run *run) {
+static bool is_needed(const struct campaign *campaign, const struct campaign_run *run) {
     const struct random_search *self = ((const struct seed_series *)campaign->context)->search;
     (void)run;
     return self->failure == NULL && !must_start_over(self) &&
@@ -99,51 +99,52 @@ static bool wants(const struct campaign *campaign, const struct campaign_run *ru
 
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
     struct seed_series *series = campaign->context;
-    series->is_over = run->place.position >= campaign->count;
-    if (series->is_over || campaign->positions_begun >= series->due || !wants(campaign, run))
+    series->is_over = run->order.position >= campaign->count;
+    if (series->is_over || campaign->positions_started >= series->target ||
+        !is_needed(campaign, run))
         return NEXT_NONE;
 
-    struct seed_run *own = run->own;
-    struct fault_plan *plan = &own->plan;
-    plan_draw(plan, &series->options, series->search->request->seeds.first + run->place.position);
-    own->uses_pool = may_reuse(series->search) && !programs_have_twins(plan->seed);
+    struct seed_run *data = run->private_data;
+    struct fault_plan *plan = &data->plan;
+    plan_draw(plan, &series->options, series->search->request->seeds.first + run->order.position);
+    data->uses_pool = may_reuse(series->search) && !programs_claim_determinism_check(plan->seed);
     run->spec.header = plan_header(plan, program_version);
     text_format(run->name, sizeof run->name, "seed %" PRIu64, plan->seed);
     return NEXT_RUN;
 }
 
-static void play(const struct campaign *campaign, struct campaign_run *run) {
-    struct seed_run *own = run->own;
+static void execute(const struct campaign *campaign, struct campaign_run *run) {
+    struct seed_run *data = run->private_data;
     (void)campaign;
-    trial_play(&own->trial, &own->plan, &run->spec, NULL, &run->result);
+    trial_execute(&data->trial, &data->plan, &run->spec, NULL, &run->result);
 }
 
-static void take(struct campaign *campaign, struct campaign_run *run) {
+static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     struct random_search *self = ((struct seed_series *)campaign->context)->search;
-    const struct seed_run *own = run->own;
-    if (test_run_is_void(&run->result))
+    const struct seed_run *data = run->private_data;
+    if (test_run_was_interrupted(&run->result))
         return;
 
-    if (own->trial.has_failed)
-        self->failure = campaign_run_hold(run);
+    if (data->trial.has_failed)
+        self->failure = campaign_run_retain(run);
     else if (run->result.err == ERR_NONE)
-        count_run(&self->reporter->results, &own->trial, &run->result.verdict);
+        count_run(&self->reporter->results, &data->trial, &run->result.verdict);
     else
         (void)run_entry_add(&self->reporter->results, run, RANDOM_GROUP);
 }
 
-static void play_series(struct seed_series *series) {
+static void run_series(struct seed_series *series) {
     struct random_search *self = series->search;
     struct results *results = &self->reporter->results;
-    if (series->is_over || !wants(&series->campaign, NULL))
+    if (series->is_over || !is_needed(&series->campaign, NULL))
         return;
 
     struct campaign_limits limits = self->request->limits;
-    if (self->passing.due + self->lasting.due == 1)
+    if (self->transient.target + self->permanent.target == 1)
         limits.deadline_us = self->request->first_run_deadline_us;
 
-    programs_launcher.pool = self->reuses ? self->pool : NULL;
-    campaign_play(&series->campaign, &limits);
+    programs_launcher.pool = self->reuses_processes ? self->pool : NULL;
+    campaign_execute(&series->campaign, &limits);
     programs_launcher.pool = NULL;
 
     if (series->campaign.ending == ENDING_ERROR)
@@ -153,86 +154,88 @@ static void play_series(struct seed_series *series) {
 static void rewind_series(struct random_search *self, struct seed_series *out) {
     const struct test_request *request = self->request;
     out->search = self;
-    out->due = 0;
-    out->is_over = request->lasting == (out->options.leaves_faults ? LASTING_NO : LASTING_ONLY);
+    out->target = 0;
+    out->is_over = request->permanent_faults ==
+                   (out->options.has_permanent_faults ? PERMANENT_NO : PERMANENT_ONLY);
 
-    const unsigned may_last = SURVIVES(PARTITION) | SURVIVES(RESTART);
-    if (out->options.leaves_faults && (out->options.profile.survives.waived & may_last) == may_last)
+    const unsigned permanent_faults = SURVIVES(PARTITION) | SURVIVES(RESTART);
+    if (out->options.has_permanent_faults &&
+        (out->options.profile.survives.waived & permanent_faults) == permanent_faults)
         out->is_over = true;
 
     out->campaign = (struct campaign){
         .context = out,
         .count = test_seed_count(request),
-        .own_bytes = sizeof(struct seed_run),
-        .mode = request->limits.jobs == 1 ? PLAY_IN_TURN : PLAY_ON_THREADS,
+        .private_data_bytes = sizeof(struct seed_run),
+        .mode = request->limits.jobs == 1 ? CAMPAIGN_SEQUENTIAL : CAMPAIGN_THREADS,
         .next = next,
-        .play = play,
-        .take = take,
-        .wants = wants,
+        .execute = execute,
+        .on_result = handle_result,
+        .is_needed = is_needed,
     };
 }
 
 /* ---- rounds ---- */
 
 static void rewind_rounds(struct random_search *self) {
-    rewind_series(self, &self->passing);
-    rewind_series(self, &self->lasting);
-    self->rounds_played = 0;
+    rewind_series(self, &self->transient);
+    rewind_series(self, &self->permanent);
+    self->rounds_done = 0;
 }
 
-static void play_round(struct random_search *self, int round) {
+static void run_round(struct random_search *self, int round) {
     if (round == 0) {
-        struct seed_series *first = self->passing.is_over ? &self->lasting : &self->passing;
+        struct seed_series *first = self->transient.is_over ? &self->permanent : &self->transient;
 
         /* The first seed runs alone, so that no other competes with it for a busy machine. */
-        first->due = 1;
-        play_series(first);
+        first->target = 1;
+        run_series(first);
 
-        first->due = FIRST_SEEDS;
-        play_series(first);
+        first->target = FIRST_SEEDS;
+        run_series(first);
         return;
     }
 
-    const uint64_t seeds = self->gives_no_memory ? ROUND_SEEDS_WITHOUT_MEMORY : ROUND_SEEDS;
-    self->passing.due += seeds << time_min(round - 1, DOUBLINGS_MAX);
-    play_series(&self->passing);
+    const uint64_t seeds = self->is_memory_missing ? ROUND_SEEDS_WITHOUT_MEMORY : ROUND_SEEDS;
+    self->transient.target += seeds << time_min(round - 1, DOUBLINGS_MAX);
+    run_series(&self->transient);
 
-    self->lasting.due = 1 + self->passing.due / SEEDS_PER_LASTING;
-    play_series(&self->lasting);
+    self->permanent.target = 1 + self->transient.target / SEEDS_PER_PERMANENT;
+    run_series(&self->permanent);
 }
 
 /* Returns the run that has failed, which is held, or NULL. */
-static struct campaign_run *play_due_rounds(struct random_search *self) {
-    while (self->rounds_played < self->rounds_due)
-        play_round(self, self->rounds_played++);
+static struct campaign_run *run_pending_rounds(struct random_search *self) {
+    while (self->rounds_done < self->rounds_target)
+        run_round(self, self->rounds_done++);
 
     struct campaign_run *failure = self->failure;
     self->failure = NULL;
     return failure;
 }
 
-/* Returns as failed_seed_tell(). */
-static bool tell_failure(struct random_search *self, const struct campaign_run *run) {
-    const struct seed_run *own = run->own;
-    if (!failed_seed_tell(&(struct failed_seed){ self->request, self->reporter, run, &own->plan,
-                                                 &own->trial, self->pool, own->uses_pool }))
+/* Returns as failed_seed_report(). */
+static bool report_failure(struct random_search *self, const struct campaign_run *run) {
+    const struct seed_run *data = run->private_data;
+    if (!failed_seed_report(&(struct failed_seed){ self->request, self->reporter, run, &data->plan,
+                                                   &data->trial, self->pool, data->uses_pool }))
         return false;
 
-    count_run(&self->reporter->results, &own->trial, &run->result.verdict);
-    self->passing.campaign.unplayed = self->lasting.campaign.unplayed = 0;
+    count_run(&self->reporter->results, &data->trial, &run->result.verdict);
+    self->transient.campaign.remaining = self->permanent.campaign.remaining = 0;
     return true;
 }
 
 /* Tells a failure, unless reuse may have hidden an earlier one or has caused this one. */
-static void settle_failure(struct random_search *self, const struct campaign_run *run) {
-    if (((const struct seed_run *)run->own)->uses_pool) {
-        pool_test_now(self->pool);
+static void confirm_failure(struct random_search *self, const struct campaign_run *run) {
+    if (((const struct seed_run *)run->private_data)->uses_pool) {
+        pool_probe_idle(self->pool);
         if (must_start_over(self))
             return;
     }
 
-    if (!tell_failure(self, run) && signals_pending() == 0)
-        pool_distrust(self->pool);
+    if (!report_failure(self, run) && signals_pending() == 0)
+        pool_taint(self->pool);
 }
 
 static uint64_t first_seed(const struct test_request *request) {
@@ -242,71 +245,72 @@ static uint64_t first_seed(const struct test_request *request) {
 /* Plays all rounds again with new processes.  They may not get as far as `suspect`, a run that has
  * failed with reused ones, or NULL; so that still has its chance. */
 static void start_over(struct random_search *self, const struct campaign_run *suspect) {
-    self->reuses = false;
-    programs_end_twins(first_seed(self->request));
-    forget_runs(&self->reporter->results);
+    self->reuses_processes = false;
+    programs_end_determinism_check(first_seed(self->request));
+    reset_totals(&self->reporter->results);
     rewind_rounds(self);
 
-    struct campaign_run *failure = play_due_rounds(self);
+    struct campaign_run *failure = run_pending_rounds(self);
     if (failure != NULL || suspect != NULL)
-        (void)tell_failure(self, failure != NULL ? failure : suspect);
+        (void)report_failure(self, failure != NULL ? failure : suspect);
     campaign_run_release(failure);
 }
 
-bool random_search_play(struct random_search *self) {
-    self->rounds_due++;
-    struct campaign_run *failure = play_due_rounds(self);
+bool random_search_run_round(struct random_search *self) {
+    self->rounds_target++;
+    struct campaign_run *failure = run_pending_rounds(self);
     if (failure != NULL)
-        settle_failure(self, failure);
+        confirm_failure(self, failure);
     if (must_start_over(self) && !test_is_over(&self->reporter->results))
         start_over(self, failure);
 
     campaign_run_release(failure);
-    return !self->passing.is_over || !self->lasting.is_over;
+    return !self->transient.is_over || !self->permanent.is_over;
 }
 
 /* ---- getting to know a program ---- */
 
-static void play_profile(const struct campaign *campaign, struct campaign_run *run) {
-    profile_play(&run->spec, campaign->context, &run->result);
+static void execute_profile(const struct campaign *campaign, struct campaign_run *run) {
+    profile_measure(&run->spec, campaign->context, &run->result);
 }
 
 /* A program that breaks the protocol here would do so with every seed, and may take seconds for
  * it.  Any other mistake is left for the seeds to find. */
 static void measure_profile(struct random_search *self, struct plan_options *options) {
     struct results *results = &self->reporter->results;
-    const struct run_spec spec = { profile_header(options), .wants_account = true };
+    const struct run_spec spec = { profile_header(options), .collects_details = true };
 
-    struct campaign_run *run = campaign_play_one(
-        &(struct campaign){ .context = &options->profile, .play = play_profile }, &spec);
+    struct campaign_run *run = campaign_execute_one(
+        &(struct campaign){ .context = &options->profile, .execute = execute_profile }, &spec);
     if (run == NULL) {
-        results->lacks_memory = true;
+        results->is_out_of_memory = true;
         return;
     }
 
     text_copy(run->name, sizeof run->name, "first run");
-    const bool has_failed = run->result.property == PROPERTY_N1 && !test_run_is_void(&run->result);
+    const bool has_failed =
+        run->result.property == PROPERTY_NODE_PROTOCOL && !test_run_was_interrupted(&run->result);
     struct entry *entry = has_failed || run->result.cause == CAUSE_ERROR
                               ? run_entry_add(results, run, RANDOM_GROUP)
                               : NULL;
     if (entry != NULL && has_failed) {
         test_add_repeat(results, entry, SEARCH_RANDOM, self->request->seeds.first, NULL);
-        reporter_take(self->reporter, entry, run);
+        reporter_add(self->reporter, entry, run);
     }
 
     campaign_run_release(run);
 }
 
 /* Notes the faults that would have to be claimed, and of which the program has said nothing. */
-static void note_unclaimed(struct results *results, struct survival survives) {
-    const unsigned faults = survival_spared(survives) & ~(unsigned)survives.waived;
+static void note_unclaimed(struct results *results, struct fault_tolerance survives) {
+    const unsigned faults = fault_tolerance_exemptions(survives) & ~(unsigned)survives.waived;
     struct text note = text_local(RUN_LINE_BYTES);
     if (faults == 0)
         return;
 
     waiver_add_faults(faults, &note);
     text_add(&note, ": if the program is meant to survive that, add ");
-    waiver_add_member(faults, "", &note);
+    waiver_add_json_field(faults, "", &note);
     text_add(&note, " to `init_ok`");
     results_add_lines(results, &results->notes, note.data);
 }
@@ -325,16 +329,16 @@ static void prepare_programs(struct random_search *self, struct plan_options *op
     self->reporter->results.total[TOTAL_WAIVED] = options->profile.survives.waived;
 }
 
-static void note_gaps(const struct test_request *request, const struct plan_options *options,
-                      struct results *results) {
-    if (request->lasting == LASTING_NO)
+static void note_coverage_gaps(const struct test_request *request,
+                               const struct plan_options *options, struct results *results) {
+    if (request->permanent_faults == PERMANENT_NO)
         results_add_lines(results, &results->notes,
                           "cuts and crashes that are never repaired: if a leader is due even then, "
                           "give --set lasting=yes");
     if (request->settings->programs.recover_us == 0)
         results_add_lines(results, &results->notes,
                           text_temp("a leader sooner than %s after the last fault: give --recover",
-                                    words_duration(TEST_RECOVER_US).data));
+                                    compact_duration(TEST_RECOVER_US).data));
     note_unclaimed(results, options->profile.survives);
 }
 
@@ -345,19 +349,19 @@ static struct plan_options options_of(const struct test_request *request) {
         .nodes_min = (uint8_t)request->nodes.first,
         .nodes_max = (uint8_t)request->nodes.last,
         .policy = request->settings->quorum,
-        .broken = request->settings->broken,
+        .broken = request->settings->broken_rules,
         .timers = request->settings->timers,
         .max_downtime_us = request->settings->max_downtime_us,
         .recover_us = request->settings->programs.recover_us,
         .faults_us = request->faults_us,
-        .messages = request->tells,
-        .message_count = request->tell_count,
+        .messages = request->messages,
+        .message_count = request->message_count,
     };
 }
 
 static void prepare_totals(const struct random_search *self, const struct plan_options *options) {
     int64_t *total = self->reporter->results.total;
-    total[TOTAL_RANDOM_RUNS_DUE] = self->request->has_seeds ? 0 : TEST_RUNS_LEAST;
+    total[TOTAL_RANDOM_RUNS_REQUIRED] = self->request->has_seeds ? 0 : TEST_RUNS_MIN;
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
         if (options->programs != NULL || !sometimes_applies(kind, options->policy))
@@ -376,31 +380,31 @@ void random_search_begin(struct random_search *self) {
     struct plan_options options = options_of(request);
 
     /* Only the first seed starts each program twice, to test that it is deterministic. */
-    programs_first_seed(first_seed(request));
+    programs_set_determinism_seed(first_seed(request));
     if (request->spec.header.subject->runs_command) {
         prepare_programs(self, &options);
-        note_gaps(request, &options, &self->reporter->results);
-        self->gives_no_memory = !options.profile.has_memory;
+        note_coverage_gaps(request, &options, &self->reporter->results);
+        self->is_memory_missing = !options.profile.has_memory;
         self->pool = pool_open();
-        self->reuses = self->pool != NULL;
-        self->reporter->results.lacks_memory |= self->pool == NULL;
+        self->reuses_processes = self->pool != NULL;
+        self->reporter->results.is_out_of_memory |= self->pool == NULL;
     }
 
     prepare_totals(self, &options);
-    self->passing.options = self->lasting.options = options;
-    self->lasting.options.leaves_faults = true;
+    self->transient.options = self->permanent.options = options;
+    self->permanent.options.has_permanent_faults = true;
     rewind_rounds(self);
 
-    (void)random_search_play(self);
-    programs_end_twins(first_seed(request));
+    (void)random_search_run_round(self);
+    programs_end_determinism_check(first_seed(request));
 }
 
-static void note_obstacle(struct results *results, enum reuse_obstacle obstacle) {
+static void note_obstacle(struct results *results, enum reuse_blocker obstacle) {
     static const char *const note[] = {
-        [OBSTACLE_NONE] = "",
-        [OBSTACLE_LEFTOVER] =
+        [BLOCKER_NONE] = "",
+        [BLOCKER_LEAKED_STATE] =
             "more runs: processes could not be reused; let each `init` reset all state",
-        [OBSTACLE_FILES] =
+        [BLOCKER_FILES] =
             "more runs: processes could not be reused; use `store`, not files in $NODE_DIR",
     };
 
@@ -409,13 +413,13 @@ static void note_obstacle(struct results *results, enum reuse_obstacle obstacle)
 
 void random_search_end(struct random_search *self) {
     /* If the time has run out in another search, this only counts the seeds that are left. */
-    play_series(&self->passing);
-    play_series(&self->lasting);
+    run_series(&self->transient);
+    run_series(&self->permanent);
 
-    results_add_campaign(&self->reporter->results, &self->passing.campaign);
-    results_add_campaign(&self->reporter->results, &self->lasting.campaign);
+    results_add_campaign(&self->reporter->results, &self->transient.campaign);
+    results_add_campaign(&self->reporter->results, &self->permanent.campaign);
 
     if (self->pool != NULL)
-        note_obstacle(&self->reporter->results, pool_obstacle(self->pool));
+        note_obstacle(&self->reporter->results, pool_blocker(self->pool));
     pool_close(self->pool);
 }

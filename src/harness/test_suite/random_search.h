@@ -14,8 +14,8 @@ struct seed_series {
     struct random_search *search;
     struct plan_options options;
     struct campaign campaign;
-    uint64_t due; /* so many of this shard's, by the end of the round */
-    bool is_over; /* no seed is left, or none is wanted */
+    uint64_t target; /* so many of this shard's, by the end of the round */
+    bool is_over;    /* no seed is left, or none is wanted */
 };
 
 /* Set the first two.  It must not move. */
@@ -24,12 +24,12 @@ struct random_search {
     struct reporter *reporter;
 
     struct programs programs;
-    struct seed_series passing, lasting;
-    int rounds_due, rounds_played;
-    bool gives_no_memory; /* it is a program that does not report `memory` */
+    struct seed_series transient, permanent;
+    int rounds_target, rounds_done;
+    bool is_memory_missing; /* it is a program that does not report `memory` */
 
     struct process_pool *pool;    /* owned */
-    bool reuses;                  /* the seeds are played with that */
+    bool reuses_processes;        /* the seeds are played with that */
     struct campaign_run *failure; /* held until the round is over */
 };
 
@@ -40,7 +40,7 @@ void random_search_begin(struct random_search *self);
 void random_search_only_profile(struct random_search *self);
 
 /* Plays a round of further runs, longer than the last.  Returns false if no seed is left. */
-bool random_search_play(struct random_search *self);
+bool random_search_run_round(struct random_search *self);
 
 /* Notes how far it has got, and ends the processes. */
 void random_search_end(struct random_search *self);

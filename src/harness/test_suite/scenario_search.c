@@ -34,19 +34,19 @@ static void relax(struct scenario_line *line, int64_t limit_us) {
     if (line->statement.kind != STATEMENT_EXPECT)
         return;
 
-    if (line->demand > 0) {
+    if (line->extra_index > 0) {
         if (!condition_is_endless(condition))
-            line->time = condition->span;
+            line->time = condition->duration;
         line->statement = (struct statement){ .kind = STATEMENT_SAY };
-        line->demand = 0;
+        line->extra_index = 0;
     } else if (condition->has_within) {
-        condition->span.amount = time_max(condition->span.amount, limit_us);
+        condition->duration.amount = time_max(condition->duration.amount, limit_us);
     }
 }
 
 /* Takes waived faults out.  Returns false if none is left, or if an expectation may rest on one. */
-static bool spare(struct scenario *scenario, unsigned waived) {
-    const unsigned by_chance = SURVIVES(LOSS) | SURVIVES(DUPLICATE) | SURVIVES(REORDER);
+static bool remove_waived_faults(struct scenario *scenario, unsigned waived) {
+    const unsigned probabilistic = SURVIVES(LOSS) | SURVIVES(DUPLICATE) | SURVIVES(REORDER);
     unsigned all = 0;
 
     for (int i = 0; i < scenario->count; i++) {
@@ -60,35 +60,36 @@ static bool spare(struct scenario *scenario, unsigned waived) {
             *statement = (struct statement){ .kind = STATEMENT_SAY };
     }
 
-    return (all & ~waived) != 0 && (all & waived & ~by_chance) == 0;
+    return (all & ~waived) != 0 && (all & waived & ~probabilistic) == 0;
 }
 
 /* Returns why the scenario does not suit the test, or else NULL and its header. */
-static const char *fit(const struct test_request *request, struct scenario *scenario,
-                       struct trace_header *out) {
+static const char *adapt_scenario(const struct test_request *request, struct scenario *scenario,
+                                  struct trace_header *out) {
     struct settings settings = *request->settings;
-    settings.given |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
+    settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
     settings.engine = ENGINE_SIM;
     settings.seed = request->seeds.first;
 
-    settings.nodes = (uint8_t)time_max((int64_t)request->nodes.first, TEST_USUAL_NODES);
+    settings.nodes = (uint8_t)time_max((int64_t)request->nodes.first, TEST_DEFAULT_NODES);
     if (settings_have(&scenario->header, SETTING_NODES))
         settings.nodes = scenario->header.nodes;
 
-    struct diagnostics wrong;
+    struct diagnostics diagnostics;
     if (!set_is_empty(settings.programs.voters))
         return "every node would have to vote";
     if (settings.nodes < request->nodes.first || settings.nodes > request->nodes.last)
         return "another number of nodes is needed";
-    if (!setup_header(&settings, scenario, NULL, out, &wrong))
+    if (!setup_header(&settings, scenario, NULL, out, &diagnostics))
         return "other timers are needed";
 
     scenario_use_real_times(scenario, &out->elect.timers);
     if (out->subject->has_known_rules)
-        return out->elect.policy == QUORUM_NONE && scenario->suits[0] != '\0' ? "a quorum is needed"
-                                                                              : NULL;
+        return out->elect.policy == QUORUM_NONE && scenario->intended_for[0] != '\0'
+                   ? "a quorum is needed"
+                   : NULL;
 
-    scenario->demand_count = 0;
+    scenario->extra_count = 0;
     for (int i = 0; i < scenario->count; i++)
         relax(&scenario->line[i], test_recover_us(request));
     return NULL;
@@ -99,56 +100,56 @@ static const char *fit(const struct test_request *request, struct scenario *scen
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
     struct scenario_search *self = campaign->context;
     struct results *results = &self->reporter->results;
-    if (run->place.position >= campaign->count || test_is_over(results))
+    if (run->order.position >= campaign->count || test_is_over(results))
         return NEXT_NONE;
 
-    const char *name = names[run->place.position];
-    struct diagnostics wrong;
+    const char *name = names[run->order.position];
+    struct diagnostics diagnostics;
     free(self->scenario);
-    self->scenario = setup_load_builtin(name, &wrong);
+    self->scenario = setup_load_builtin(name, &diagnostics);
     if (self->scenario == NULL) {
-        results->lacks_memory = true;
+        results->is_out_of_memory = true;
         return NEXT_NONE;
     }
 
     text_copy(run->name, sizeof run->name, name);
     run->spec = (struct run_spec){ self->request->spec.header, self->scenario, .source = name,
-                                   .observes_last_fault = true, .wants_account = true };
-    self->why_skipped = fit(self->request, self->scenario, &run->spec.header);
-    if (!spare(self->scenario, (unsigned)results->total[TOTAL_WAIVED]))
-        self->why_skipped = "a waived fault is needed";
+                                   .observes_last_fault = true, .collects_details = true };
+    self->skip_reason = adapt_scenario(self->request, self->scenario, &run->spec.header);
+    if (!remove_waived_faults(self->scenario, (unsigned)results->total[TOTAL_WAIVED]))
+        self->skip_reason = "a waived fault is needed";
     run->is_recorded = run->spec.header.subject->runs_command;
     return NEXT_RUN;
 }
 
-static void play(const struct campaign *campaign, struct campaign_run *run) {
+static void execute(const struct campaign *campaign, struct campaign_run *run) {
     const struct scenario_search *self = campaign->context;
 
-    if (self->why_skipped == NULL)
-        run_play(&run->spec, NULL, &run->result);
+    if (self->skip_reason == NULL)
+        run_execute(&run->spec, NULL, &run->result);
     else
         run->result.has_started = true; /* or the campaign would give up */
 }
 
-static void skip(struct results *results, const struct campaign_run *run, const char *why) {
+static void skip(struct results *results, const struct campaign_run *run, const char *reason) {
     struct entry *entry = results_add(results, run->name, SCENARIOS_GROUP);
     if (entry == NULL)
         return;
 
-    entry->place = run->place;
+    entry->order = run->order;
     entry->is_skipped = true;
-    entry->reason = why;
+    entry->reason = reason;
 }
 
-static void take(struct campaign *campaign, struct campaign_run *run) {
+static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     const struct scenario_search *self = campaign->context;
     struct results *results = &self->reporter->results;
-    if (test_run_is_void(&run->result))
+    if (test_run_was_interrupted(&run->result))
         return;
 
-    if (self->why_skipped != NULL || run->result.cause == CAUSE_UNPLAYABLE) {
+    if (self->skip_reason != NULL || run->result.cause == CAUSE_UNEXECUTABLE) {
         skip(results, run,
-             self->why_skipped != NULL ? self->why_skipped : "a fault found no node to strike");
+             self->skip_reason != NULL ? self->skip_reason : "a fault found no node to strike");
         return;
     }
 
@@ -160,20 +161,20 @@ static void take(struct campaign *campaign, struct campaign_run *run) {
     if (has_failed)
         test_add_repeat(results, entry, SEARCH_SCENARIOS, entry->seed, NULL);
 
-    reporter_take(self->reporter, entry,
-                  has_failed || self->reporter->request.keep != NULL ? run : NULL);
+    reporter_add(self->reporter, entry,
+                 has_failed || self->reporter->request.save_path != NULL ? run : NULL);
     entry->scenario = NULL;
 }
 
-void scenario_search_play(struct scenario_search *self, uint64_t count) {
+void scenario_search_run(struct scenario_search *self, uint64_t count) {
     struct campaign *campaign = &self->campaign;
     campaign->context = self;
     campaign->count = count;
     campaign->next = next;
-    campaign->play = play;
-    campaign->take = take;
+    campaign->execute = execute;
+    campaign->on_result = handle_result;
 
-    campaign_play(campaign, &self->request->limits);
+    campaign_execute(campaign, &self->request->limits);
     free(self->scenario);
     self->scenario = NULL;
 }
@@ -183,10 +184,10 @@ void scenario_search_end(const struct scenario_search *self) {
     struct campaign campaign = self->campaign;
 
     /* Beside endless seeds, the number of their runs decides whether the time was enough. */
-    if (campaign.unplayed > 0 && !self->request->has_seeds &&
+    if (campaign.remaining > 0 && !self->request->has_seeds &&
         test_has_search(self->request, SEARCH_RANDOM)) {
         results_add_lines(results, &results->notes, "some scenarios: the test ended before them");
-        campaign.unplayed = 0;
+        campaign.remaining = 0;
     }
 
     results_add_campaign(results, &campaign);

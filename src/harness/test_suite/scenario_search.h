@@ -17,11 +17,11 @@ struct scenario_search {
 
     struct campaign campaign;
     struct scenario *scenario; /* owned while it is played */
-    const char *why_skipped;   /* or NULL */
+    const char *skip_reason;   /* or NULL */
 };
 
 /* Plays those of the first `count` scenarios that are left. */
-void scenario_search_play(struct scenario_search *self, uint64_t count);
+void scenario_search_run(struct scenario_search *self, uint64_t count);
 
 /* Notes how far it has got. */
 void scenario_search_end(const struct scenario_search *self);

@@ -32,15 +32,15 @@
 
 enum {
     REPEATS = 5,
-    TRIES_OF_PART = 2, /* a run in real time does not always fail again */
-    PASSES_LEAST = 4,  /* unless the seeds are given; so many open with the common faults */
-    REMARKS_BYTES = 8000,
+    TRIES_PER_SUBSET = 2, /* a run in real time does not always fail again */
+    PASSES_MIN = 4,       /* unless the seeds are given; so many open with the common faults */
+    NOTES_BYTES = 8000,
 };
 
 /* The own bytes of a run. */
 struct cluster_run {
     enum { FOR_SEED, FOR_SHRINKING, FOR_REPEAT } purpose;
-    struct item_set part;
+    struct item_set subset;
     struct cluster_trial trial;
 };
 
@@ -48,21 +48,21 @@ struct cluster_run {
 struct cluster_search {
     const struct test_request *request;
     struct reporter *reporter;
-    struct draw_menu menu;
+    struct schedule_generator generator;
     struct scenario scenario; /* the last that was needed */
 
     /* These are held, and NULL until a seed has failed. */
-    struct campaign_run *found;
-    struct campaign_run *shown; /* the worst run with the fewest faults */
+    struct campaign_run *first_failure;
+    struct campaign_run *best_failure; /* the worst run with the fewest faults */
 
     struct shrinker shrinker;
-    bool has_open_part; /* it had no verdict, and might have failed */
-    int repeats_begun, repeats_judged, recurrences;
+    bool has_inconclusive_subset; /* it had no verdict, and might have failed */
+    int repeats_started, repeats_checked, recurrences;
     const char *other_failures; /* lines */
 };
 
 static const struct cluster_trial *trial_of(const struct campaign_run *run) {
-    return &((const struct cluster_run *)run->own)->trial;
+    return &((const struct cluster_run *)run->private_data)->trial;
 }
 
 /* ---- choosing runs ---- */
@@ -74,19 +74,19 @@ static bool is_possible(struct cluster_search *self, const struct schedule *sche
 
     const struct scenario_line *line;
     struct statement_error error;
-    struct err_info why;
-    return scenario_suits(&self->scenario, &header, &error, 1) == 0 &&
-           machine_probe_scenario(&self->scenario, &line, &why) == ERR_NONE;
+    struct err_info error_info;
+    return scenario_validate(&self->scenario, &header, &error, 1) == 0 &&
+           machine_probe_scenario(&self->scenario, &line, &error_info) == ERR_NONE;
 }
 
 /* Leaves on the menu what the subject and the machine can do. */
-static void make_menu(struct cluster_search *self) {
-    self->menu = draw_menu_of(&self->request->spec.header);
-    for (int form = 0; form < self->menu.count; form++) {
-        uint16_t *targets = &self->menu.targets[form];
-        const struct aimed_fault fault = { .form = self->menu.form[form],
-                                           .target = (enum fault_target)__builtin_ctz(*targets),
-                                           .link = { 0, 1 } };
+static void init_generator(struct cluster_search *self) {
+    self->generator = schedule_generator_for(&self->request->spec.header);
+    for (int index = 0; index < self->generator.count; index++) {
+        uint16_t *targets = &self->generator.targets[index];
+        const struct scheduled_fault fault = { .definition = self->generator.templates[index],
+                                               .target = (enum fault_target)__builtin_ctz(*targets),
+                                               .link = { 0, 1 } };
 
         if (!is_possible(self, &(struct schedule){ 1, { fault } }))
             *targets = 0;
@@ -95,71 +95,71 @@ static void make_menu(struct cluster_search *self) {
 
 static void plan(const struct cluster_search *self, uint64_t seed, const struct schedule *schedule,
                  struct campaign_run *run) {
-    struct cluster_run *own = run->own;
-    own->trial.schedule = *schedule;
+    struct cluster_run *data = run->private_data;
+    data->trial.schedule = *schedule;
     text_format(run->name, sizeof run->name, "seed %" PRIu64, seed);
 
     struct trace_header *header = &run->spec.header;
     run->spec = self->request->spec;
-    run->spec.wants_account = true;
+    run->spec.collects_details = true;
     header->seed = seed;
     text_format(header->scenario, sizeof header->scenario, "seed-%" PRIu64, seed);
     cluster_trial_prepare(schedule, header);
 }
 
 /* Chooses a part of the failed schedule.  Returns false if none is due. */
-static bool choose_part(struct cluster_search *self, struct cluster_run *own) {
-    if (!self->request->shrinks || !self->found->result.has_started)
+static bool choose_subset(struct cluster_search *self, struct cluster_run *data) {
+    if (!self->request->should_shrink || !self->first_failure->result.has_started)
         return false;
 
-    own->purpose = shrinker_is_done(&self->shrinker) ? FOR_REPEAT : FOR_SHRINKING;
-    if (own->purpose == FOR_SHRINKING)
-        return shrinker_next(&self->shrinker, &own->part);
-    if (self->repeats_begun == REPEATS)
+    data->purpose = shrinker_is_done(&self->shrinker) ? FOR_REPEAT : FOR_SHRINKING;
+    if (data->purpose == FOR_SHRINKING)
+        return shrinker_next(&self->shrinker, &data->subset);
+    if (self->repeats_started == REPEATS)
         return false;
 
-    self->repeats_begun++;
-    own->part = self->shrinker.best;
+    self->repeats_started++;
+    data->subset = self->shrinker.best;
     return true;
 }
 
-static enum campaign_next next_part(struct cluster_search *self, struct campaign_run *run) {
-    struct cluster_run *own = run->own;
-    if (!choose_part(self, own))
+static enum campaign_next next_subset(struct cluster_search *self, struct campaign_run *run) {
+    struct cluster_run *data = run->private_data;
+    if (!choose_subset(self, data))
         return NEXT_NONE;
 
-    const struct schedule part =
-        schedule_part(&trial_of(self->found)->schedule, (unsigned)own->part.bits[0]);
-    run->place = self->found->place;
-    plan(self, self->found->spec.header.seed, &part, run);
+    const struct schedule subset =
+        schedule_select(&trial_of(self->first_failure)->schedule, (unsigned)data->subset.bits[0]);
+    run->order = self->first_failure->order;
+    plan(self, self->first_failure->spec.header.seed, &subset, run);
     return NEXT_EXTRA;
 }
 
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
     struct cluster_search *self = campaign->context;
-    if (self->found != NULL)
-        return next_part(self, run);
-    if (run->place.position >= campaign->count)
+    if (self->first_failure != NULL)
+        return next_subset(self, run);
+    if (run->order.position >= campaign->count)
         return NEXT_NONE;
 
-    const uint64_t seed = self->request->seeds.first + run->place.position;
-    const struct schedule schedule = schedule_draw(&self->menu, seed);
+    const uint64_t seed = self->request->seeds.first + run->order.position;
+    const struct schedule schedule = schedule_generate(&self->generator, seed);
     plan(self, seed, &schedule, run);
     return NEXT_RUN;
 }
 
-static bool wants(const struct campaign *campaign, const struct campaign_run *run) {
+static bool is_needed(const struct campaign *campaign, const struct campaign_run *run) {
     const struct cluster_search *self = campaign->context;
-    const struct cluster_run *own = run->own;
-    if (own->purpose == FOR_SEED)
-        return self->found == NULL || run->has_worker;
-    return own->purpose == FOR_REPEAT || shrinker_wants(&self->shrinker, own->part);
+    const struct cluster_run *data = run->private_data;
+    if (data->purpose == FOR_SEED)
+        return self->first_failure == NULL || run->has_worker;
+    return data->purpose == FOR_REPEAT || shrinker_can_improve(&self->shrinker, data->subset);
 }
 
-static void play(const struct campaign *campaign, struct campaign_run *run) {
-    struct cluster_run *own = run->own;
+static void execute(const struct campaign *campaign, struct campaign_run *run) {
+    struct cluster_run *data = run->private_data;
     (void)campaign;
-    cluster_trial_play(&own->trial, &run->spec, &run->result);
+    cluster_trial_execute(&data->trial, &run->spec, &run->result);
 }
 
 /* ---- entries ---- */
@@ -168,8 +168,8 @@ static void play(const struct campaign *campaign, struct campaign_run *run) {
 static const char *reason_of(struct results *results, const struct campaign_run *run) {
     const bool is_late =
         run->result.cause == CAUSE_EXPECTATION ||
-        (run->result.property == PROPERTY_L1 && trial_of(run)->has_reached_last_step);
-    if (!is_late || run->result.has_given_up)
+        (run->result.property == PROPERTY_RECOVERY && trial_of(run)->has_reached_last_step);
+    if (!is_late || run->result.leader_wait_timed_out)
         return results_copy(results, verdict_reason(&run->result.verdict, NULL).data);
 
     return trial_of(run)->has_reached_last_step
@@ -177,17 +177,18 @@ static const char *reason_of(struct results *results, const struct campaign_run 
                : "the cluster did not recover in time";
 }
 
-static void hand_in(struct cluster_search *self, struct entry *entry, struct campaign_run *run) {
+static void submit_entry(struct cluster_search *self, struct entry *entry,
+                         struct campaign_run *run) {
     schedule_scenario(&trial_of(run)->schedule, &run->spec.header, &self->scenario);
     entry->scenario = &self->scenario;
-    reporter_take(self->reporter, entry, run);
+    reporter_add(self->reporter, entry, run);
     entry->scenario = NULL;
 }
 
 static void describe_finding(const struct cluster_search *self, struct text *out) {
-    const struct schedule *schedule = &trial_of(self->shown)->schedule;
-    const int found_count = trial_of(self->found)->schedule.count;
-    const bool is_shrunk = shrinker_is_done(&self->shrinker) && !self->has_open_part;
+    const struct schedule *schedule = &trial_of(self->best_failure)->schedule;
+    const int found_count = trial_of(self->first_failure)->schedule.count;
+    const bool is_shrunk = shrinker_is_done(&self->shrinker) && !self->has_inconclusive_subset;
 
     if (schedule->count == 0)
         text_add(out, "it needs none of the random faults");
@@ -199,29 +200,30 @@ static void describe_finding(const struct cluster_search *self, struct text *out
         text_add(out, ", which may not all be needed");
 
     text_add(out, schedule->count > 0 ? ": " : "");
-    schedule_describe(schedule, &self->shown->spec.header, out);
+    schedule_describe(schedule, &self->best_failure->spec.header, out);
     text_add_char(out, '\n');
 
-    if (self->repeats_judged > 0)
+    if (self->repeats_checked > 0)
         text_addf(out, "it came again in %d of %d run%s (real time is not deterministic)\n",
-                  self->recurrences, self->repeats_judged, plural((uint64_t)self->repeats_judged));
+                  self->recurrences, self->repeats_checked,
+                  plural((uint64_t)self->repeats_checked));
 }
 
 static void report_failure(struct cluster_search *self) {
     struct results *results = &self->reporter->results;
-    struct entry *entry = run_entry_add(results, self->shown, RANDOM_GROUP);
+    struct entry *entry = run_entry_add(results, self->best_failure, RANDOM_GROUP);
     if (entry == NULL)
         return;
 
-    struct text remarks = text_local(REMARKS_BYTES);
-    describe_finding(self, &remarks);
-    text_add(&remarks, entry->remarks);
-    text_add(&remarks, self->other_failures);
+    struct text notes = text_local(NOTES_BYTES);
+    describe_finding(self, &notes);
+    text_add(&notes, entry->notes);
+    text_add(&notes, self->other_failures);
 
-    entry->remarks = results_copy(results, remarks.data);
-    entry->reason = reason_of(results, self->shown);
+    entry->notes = results_copy(results, notes.data);
+    entry->reason = reason_of(results, self->best_failure);
     test_add_repeat(results, entry, SEARCH_RANDOM, entry->seed, NULL);
-    hand_in(self, entry, self->shown);
+    submit_entry(self, entry, self->best_failure);
 }
 
 /* A run that has not failed gets an entry only for its files, or for the first error. */
@@ -229,24 +231,25 @@ static void report_other(struct cluster_search *self, struct campaign_run *run) 
     struct results *results = &self->reporter->results;
     const struct reporter_request *output = &self->reporter->request;
     const bool is_error = run->result.cause == CAUSE_ERROR;
-    const bool has_files = output->keep != NULL || (output->trace != NULL && results->count == 0);
-    if (is_error ? results_worst_exit(results) != EXIT_HOLDS : !has_files)
+    const bool has_files =
+        output->save_path != NULL || (output->trace != NULL && results->count == 0);
+    if (is_error ? results_worst_exit(results) != EXIT_PASS : !has_files)
         return;
 
     struct entry *entry = run_entry_add(results, run, RANDOM_GROUP);
     if (entry == NULL)
         return;
 
-    entry->is_skipped = !is_error && entry->exit != EXIT_HOLDS;
-    hand_in(self, entry, run);
+    entry->is_skipped = !is_error && entry->exit != EXIT_PASS;
+    submit_entry(self, entry, run);
 }
 
 /* ---- the result of a seed ---- */
 
-static void take_failure(struct cluster_search *self, struct campaign_run *run) {
+static void handle_failure(struct cluster_search *self, struct campaign_run *run) {
     struct results *results = &self->reporter->results;
     results->total[TOTAL_CLUSTERS_FAILED]++;
-    if (self->found != NULL) {
+    if (self->first_failure != NULL) {
         results_add_lines(results, &self->other_failures,
                           text_temp("%s failed, too: %s", run->name, reason_of(results, run)));
         return;
@@ -256,25 +259,26 @@ static void take_failure(struct cluster_search *self, struct campaign_run *run) 
     const struct shrink_task task = {
         .count = trial->schedule.count,
         .guess = { { schedule_last_episode(&trial->schedule) } },
-        .tries = TRIES_OF_PART,
+        .tries = TRIES_PER_SUBSET,
         .tries_empty = trial->has_reached_last_step, /* that is a fault itself */
     };
 
-    self->found = campaign_run_hold(run);
-    self->shown = campaign_run_hold(run);
-    shrinker_begin(&self->shrinker, task);
+    self->first_failure = campaign_run_retain(run);
+    self->best_failure = campaign_run_retain(run);
+    shrinker_init(&self->shrinker, task);
 }
 
 /* Counts a run that has neither passed nor failed.  The first of each sort says why. */
-static void count_open(struct results *results, const struct campaign_run *run) {
+static void count_inconclusive(struct results *results, const struct campaign_run *run) {
     const struct run_result *result = &run->result;
-    if (result->cause == CAUSE_UNPLAYABLE) {
-        results->total[TOTAL_CLUSTERS_UNPLAYABLE]++;
+    if (result->cause == CAUSE_UNEXECUTABLE) {
+        results->total[TOTAL_CLUSTERS_UNEXECUTABLE]++;
         return;
     }
 
-    const bool is_in_doubt = result->cause == CAUSE_BUSY_MACHINE && result->has_started;
-    const enum test_total total = is_in_doubt ? TOTAL_CLUSTERS_IN_DOUBT : TOTAL_CLUSTERS_OPEN;
+    const bool is_overloaded = result->cause == CAUSE_BUSY_MACHINE && result->has_started;
+    const enum test_total total =
+        is_overloaded ? TOTAL_CLUSTERS_OVERLOADED : TOTAL_CLUSTERS_INCONCLUSIVE;
     if (results->total[total]++ == 0 && result->err == ERR_NONE)
         results_add_lines(results, &results->notes,
                           text_temp("%s had no verdict: %s", run->name,
@@ -282,51 +286,51 @@ static void count_open(struct results *results, const struct campaign_run *run) 
 }
 
 /* A run that passes has no entry, but what it has suffered is not to be hidden. */
-static void count_mishaps(int64_t *total, const struct run_result *result) {
-    const struct system_state *own = system_state(&result->account);
-    total[TOTAL_CLUSTERS_REPEATING] += own->writes.repeated > 0;
-    total[TOTAL_CLUSTERS_RESTARTING] += own->writes.client_restarts > 0;
-    total[TOTAL_WORST_LINGERING] =
-        time_max(total[TOTAL_WORST_LINGERING], summary_lingering_us(&result->verdict.summary));
+static void count_anomalies(int64_t *total, const struct run_result *result) {
+    const struct system_state *system = system_state(&result->details);
+    total[TOTAL_CLUSTERS_REPEATING] += system->writes.repeated > 0;
+    total[TOTAL_CLUSTERS_RESTARTING] += system->writes.client_restarts > 0;
+    total[TOTAL_WORST_STALE_LEADER] = time_max(total[TOTAL_WORST_STALE_LEADER],
+                                               summary_stale_leader_us(&result->verdict.summary));
 
     total[TOTAL_STORES_LOSING] += result->verdict.store.lost_writes > 0;
     total[TOTAL_STORES_SPLIT] += result->verdict.store.split_brain_us > 0;
 
-    total[TOTAL_APPS_EXITING] += own->app.exits > 0;
-    total[TOTAL_APP_OUTAGE_US] = time_max(total[TOTAL_APP_OUTAGE_US], own->app.worst.length_us);
+    total[TOTAL_APPS_EXITING] += system->app.exits > 0;
+    total[TOTAL_APP_OUTAGE_US] = time_max(total[TOTAL_APP_OUTAGE_US], system->app.worst.length_us);
 }
 
 static void note_unchecked_jobs(struct results *results, const struct run_result *result) {
-    const struct system_state *own = system_state(&result->account);
-    struct text caveat = text_local(REMARKS_BYTES);
-    if (own->app.exists)
-        app_report_describe_caveats(&own->app, &caveat);
+    const struct system_state *system = system_state(&result->details);
+    struct text caveat = text_local(NOTES_BYTES);
+    if (system->app.is_present)
+        app_report_describe_caveats(&system->app, &caveat);
     else
-        jobs_describe_caveat(&own->jobs, &own->work, &caveat);
+        jobs_describe_caveat(&system->jobs, &system->work, &caveat);
     results_add_lines(results, &results->notes, caveat.data);
 }
 
-static void take_seed(struct cluster_search *self, struct campaign_run *run) {
+static void handle_seed(struct cluster_search *self, struct campaign_run *run) {
     struct results *results = &self->reporter->results;
     const struct verdict *verdict = &run->result.verdict;
     results->total[TOTAL_CLUSTER_RUNS]++;
     results->total[TOTAL_FAULTS] += trial_of(run)->schedule.count;
-    run_entry_note_setup(results, run);
-    count_mishaps(results->total, &run->result);
+    run_entry_add_setup(results, run);
+    count_anomalies(results->total, &run->result);
     if (run->result.has_started)
-        results_add_checked(results, &verdict->unjudged);
+        results_add_checked(results, &verdict->unchecked);
 
     if (verdict->exit == EXIT_VIOLATED) {
-        take_failure(self, run);
+        handle_failure(self, run);
         return;
     }
 
-    if (verdict->exit == EXIT_HOLDS) {
+    if (verdict->exit == EXIT_PASS) {
         results->total[TOTAL_CLUSTERS_PASSED]++;
         results->total[TOTAL_CLUSTERS_NOT_REJOINED] += trial_of(run)->has_lost_node;
         note_unchecked_jobs(results, &run->result);
     } else {
-        count_open(results, run);
+        count_inconclusive(results, run);
     }
 
     report_other(self, run);
@@ -336,11 +340,11 @@ static void take_seed(struct cluster_search *self, struct campaign_run *run) {
 
 static bool has_verdict(const struct run_result *result) {
     return result->has_started &&
-           (result->verdict.exit == EXIT_HOLDS || result->verdict.exit == EXIT_VIOLATED);
+           (result->verdict.exit == EXIT_PASS || result->verdict.exit == EXIT_VIOLATED);
 }
 
 /* Has a run failed as the one that was found, whether or not something worse has followed? */
-static bool fails_alike(const struct run_result *result, const struct run_result *found) {
+static bool has_same_failure(const struct run_result *result, const struct run_result *found) {
     if (!result->has_started || result->verdict.exit != EXIT_VIOLATED)
         return false;
 
@@ -360,93 +364,93 @@ static bool is_worse(const struct summary *summary, const struct summary *other)
     return summary->split_brain_us > other->split_brain_us;
 }
 
-static void show(struct cluster_search *self, struct campaign_run *run) {
-    campaign_run_release(self->shown);
-    self->shown = campaign_run_hold(run);
+static void set_best_failure(struct cluster_search *self, struct campaign_run *run) {
+    campaign_run_release(self->best_failure);
+    self->best_failure = campaign_run_retain(run);
 }
 
-static void take_part(struct cluster_search *self, struct campaign_run *run) {
-    const struct cluster_run *own = run->own;
-    self->has_open_part |= !has_verdict(&run->result);
-    if (shrinker_result(&self->shrinker, own->part,
-                        fails_alike(&run->result, &self->found->result)))
-        show(self, run);
+static void handle_subset(struct cluster_search *self, struct campaign_run *run) {
+    const struct cluster_run *data = run->private_data;
+    self->has_inconclusive_subset |= !has_verdict(&run->result);
+    if (shrinker_report(&self->shrinker, data->subset,
+                        has_same_failure(&run->result, &self->first_failure->result)))
+        set_best_failure(self, run);
 }
 
-static void take_repeat(struct cluster_search *self, struct campaign_run *run) {
-    self->repeats_judged += has_verdict(&run->result);
-    if (!fails_alike(&run->result, &self->found->result))
+static void handle_repeat(struct cluster_search *self, struct campaign_run *run) {
+    self->repeats_checked += has_verdict(&run->result);
+    if (!has_same_failure(&run->result, &self->first_failure->result))
         return;
 
     self->recurrences++;
-    if (is_worse(&run->result.verdict.summary, &self->shown->result.verdict.summary))
-        show(self, run);
+    if (is_worse(&run->result.verdict.summary, &self->best_failure->result.verdict.summary))
+        set_best_failure(self, run);
 }
 
 /* A repeat that was cut short does not count, since it could fail but not pass. */
-static void take(struct campaign *campaign, struct campaign_run *run) {
+static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     struct cluster_search *self = campaign->context;
-    const struct cluster_run *own = run->own;
+    const struct cluster_run *data = run->private_data;
     if (run->result.cause == CAUSE_INTERRUPTED)
         return;
 
-    if (own->purpose == FOR_SEED)
-        take_seed(self, run);
-    else if (own->purpose == FOR_SHRINKING)
-        take_part(self, run);
+    if (data->purpose == FOR_SEED)
+        handle_seed(self, run);
+    else if (data->purpose == FOR_SHRINKING)
+        handle_subset(self, run);
     else if (campaign->ending == ENDING_COMPLETE)
-        take_repeat(self, run);
+        handle_repeat(self, run);
 }
 
 /* ---- the search ---- */
 
-static void play_campaign(struct cluster_search *self) {
+static void run_campaign(struct cluster_search *self) {
     const struct test_request *request = self->request;
     struct campaign campaign = {
         .context = self,
         .count = test_seed_count(request),
-        .own_bytes = sizeof(struct cluster_run),
-        .mode = PLAY_IN_WORKERS,
-        .takes_any_order = true,
-        .plans_late = true,
+        .private_data_bytes = sizeof(struct cluster_run),
+        .mode = CAMPAIGN_WORKERS,
+        .accepts_any_order = true,
+        .plans_lazily = true,
         .next = next,
-        .wants = wants,
-        .play = play,
-        .take = take,
+        .is_needed = is_needed,
+        .execute = execute,
+        .on_result = handle_result,
     };
 
-    campaign_play(&campaign, &request->limits);
-    if (self->found != NULL) {
-        campaign.unplayed = 0;
+    campaign_execute(&campaign, &request->limits);
+    if (self->first_failure != NULL) {
+        campaign.remaining = 0;
         report_failure(self);
     }
 
     results_add_campaign(&self->reporter->results, &campaign);
-    campaign_run_release(self->found);
-    campaign_run_release(self->shown);
+    campaign_run_release(self->first_failure);
+    campaign_run_release(self->best_failure);
 }
 
 void search_clusters(const struct test_request *request, struct reporter *reporter) {
-    reporter->results.total[TOTAL_CLUSTERS_NEEDED] = request->has_seeds ? 1 : PASSES_LEAST;
+    reporter->results.total[TOTAL_CLUSTERS_NEEDED] = request->has_seeds ? 1 : PASSES_MIN;
     struct cluster_search *self = calloc(1, sizeof *self);
     if (self == NULL) {
-        reporter->results.lacks_memory = true;
+        reporter->results.is_out_of_memory = true;
         return;
     }
 
     self->request = request;
     self->reporter = reporter;
     self->other_failures = "";
-    make_menu(self);
-    play_campaign(self);
+    init_generator(self);
+    run_campaign(self);
     free(self);
 }
 
 /* ---- from the totals ---- */
 
-static void add_count(int64_t count, const char *what, struct text *out) {
+static void add_count(int64_t count, const char *description, struct text *out) {
     if (count > 0)
-        text_addf(out, "; %" PRId64 " %s", count, what);
+        text_addf(out, "; %" PRId64 " %s", count, description);
 }
 
 void search_clusters_describe(const struct results *results, struct text *out) {
@@ -465,9 +469,9 @@ void search_clusters_describe(const struct results *results, struct text *out) {
     add_count(total[TOTAL_STORES_LOSING], "lost writes in the store", out);
     add_count(total[TOTAL_STORES_SPLIT], "had a split brain in the store", out);
     add_count(total[TOTAL_APPS_EXITING], "had to start your application again", out);
-    add_count(total[TOTAL_CLUSTERS_UNPLAYABLE], "had a fault that found no node", out);
-    add_count(total[TOTAL_CLUSTERS_IN_DOUBT], "missed a limit on a busy machine", out);
-    add_count(total[TOTAL_CLUSTERS_OPEN], "had no verdict", out);
+    add_count(total[TOTAL_CLUSTERS_UNEXECUTABLE], "had a fault that found no node", out);
+    add_count(total[TOTAL_CLUSTERS_OVERLOADED], "missed a limit on a busy machine", out);
+    add_count(total[TOTAL_CLUSTERS_INCONCLUSIVE], "had no verdict", out);
 
     if (total[TOTAL_APP_OUTAGE_US] > 0)
         text_addf(out, "; the longest outage of your application took %s",
@@ -478,19 +482,19 @@ int search_clusters_conclude(const struct results *results, struct text *reason)
     const int64_t *total = results->total;
     const int64_t passed = total[TOTAL_CLUSTERS_PASSED];
     if (total[TOTAL_CLUSTERS_NEEDED] == 0)
-        return EXIT_HOLDS;
+        return EXIT_PASS;
 
-    if (total[TOTAL_CLUSTERS_IN_DOUBT] > 0)
+    if (total[TOTAL_CLUSTERS_OVERLOADED] > 0)
         text_add(reason, "a run has missed a limit, but a busy machine can explain that");
     else if (passed == 0)
         text_add(reason, "no run came to a verdict");
-    else if (passed < total[TOTAL_CLUSTERS_NEEDED] || passed <= total[TOTAL_CLUSTERS_OPEN])
+    else if (passed < total[TOTAL_CLUSTERS_NEEDED] || passed <= total[TOTAL_CLUSTERS_INCONCLUSIVE])
         text_addf(reason, "only %" PRId64 " run%s came to a verdict", passed,
                   plural((uint64_t)passed));
     else
-        return EXIT_HOLDS;
+        return EXIT_PASS;
 
-    if (passed == total[TOTAL_CLUSTER_RUNS] && total[TOTAL_CLUSTERS_NEEDED] == PASSES_LEAST &&
+    if (passed == total[TOTAL_CLUSTER_RUNS] && total[TOTAL_CLUSTERS_NEEDED] == PASSES_MIN &&
         results_are_complete(results))
         text_add(reason, "; give it more --time");
     return EXIT_INCONCLUSIVE;

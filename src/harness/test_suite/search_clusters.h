@@ -12,5 +12,5 @@ void search_clusters(const struct test_request *request, struct reporter *report
 /* Writes what they have covered, in one line; nothing if there was no run. */
 void search_clusters_describe(const struct results *results, struct text *out);
 
-/* For results without a failure: returns EXIT_INCONCLUSIVE and writes why, or EXIT_HOLDS. */
+/* For results without a failure: returns EXIT_INCONCLUSIVE and writes why, or EXIT_PASS. */
 int search_clusters_conclude(const struct results *results, struct text *reason);

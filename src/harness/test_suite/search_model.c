@@ -23,7 +23,7 @@
 #include "runtime/session/setup.h"
 #include "runtime/threads/waiting.h"
 
-enum { TURN_STATES_LEAST = 100000, TURN_GROWTH = 4, TURN_STATES_MOST = 25600000 };
+enum { ROUND_STATES_MIN = 100000, ROUND_GROWTH = 4, ROUND_STATES_MAX = 25600000 };
 
 /* Most rules are needed only after certain faults.  If one is broken and the user has chosen no
  * faults, these are tried in turn; all at once would have too many states. */
@@ -44,18 +44,18 @@ struct model_search {
     struct reporter *reporter;
 };
 
-static bool is_alone(const struct test_request *request) {
+static bool is_only_search(const struct test_request *request) {
     return request->searches == 1u << SEARCH_MODEL;
 }
 
 struct number_range search_model_nodes(const struct test_request *request) {
     struct number_range nodes = request->nodes;
-    if (is_alone(request) && request->has_nodes)
+    if (is_only_search(request) && request->has_nodes)
         return nodes;
 
-    if (nodes.first < TEST_USUAL_NODES && nodes.last >= TEST_USUAL_NODES)
-        nodes.first = TEST_USUAL_NODES;
-    if (is_alone(request))
+    if (nodes.first < TEST_DEFAULT_NODES && nodes.last >= TEST_DEFAULT_NODES)
+        nodes.first = TEST_DEFAULT_NODES;
+    if (is_only_search(request))
         nodes.last = nodes.first;
     else if (nodes.last > EXPLORE_NODES_MAX)
         nodes.last = EXPLORE_NODES_MAX;
@@ -64,22 +64,22 @@ struct number_range search_model_nodes(const struct test_request *request) {
 
 static enum campaign_next next(struct campaign *campaign, struct campaign_run *run) {
     const struct model_search *self = campaign->context;
-    self->progress->is_over |= run->place.position >= campaign->count;
-    if (self->progress->is_over || (campaign->played > 0 && !is_alone(self->request)))
+    self->progress->is_over |= run->order.position >= campaign->count;
+    if (self->progress->is_over || (campaign->executed > 0 && !is_only_search(self->request)))
         return NEXT_NONE;
 
     struct settings settings = *self->request->settings;
-    settings.nodes = (uint8_t)(search_model_nodes(self->request).first + run->place.position);
+    settings.nodes = (uint8_t)(search_model_nodes(self->request).first + run->order.position);
     settings.seed = 0;
     settings.engine = ENGINE_SIM;
-    settings.given |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
+    settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(SEED) | SETTING_BIT(ENGINE);
 
     /* The model's time is not that of the user's limits. */
-    settings_forget(&settings, SETTING_RECOVER);
-    settings_forget(&settings, SETTING_MAX_DOWNTIME);
+    settings_unset(&settings, SETTING_RECOVER);
+    settings_unset(&settings, SETTING_MAX_DOWNTIME);
 
-    struct diagnostics wrong;
-    const bool is_valid = setup_header(&settings, NULL, NULL, &run->spec.header, &wrong);
+    struct diagnostics diagnostics;
+    const bool is_valid = setup_header(&settings, NULL, NULL, &run->spec.header, &diagnostics);
     ENSURE(is_valid);
 
     run->spec.header.engine = ENGINE_CHECK;
@@ -96,16 +96,16 @@ static bool must_stop(void) {
 }
 
 static void show_progress(const struct search_stats *stats) {
-    waiting_headline(text_temp("%s states, all paths of %" PRIu32 " steps%s",
-                               short_count(stats->states).data, stats->depth,
-                               stats->judged > 0 ? "; checking recovery" : ""),
-                     TIME_NEVER, "");
+    waiting_set_headline(text_temp("%s states, all paths of %" PRIu32 " steps%s",
+                                   short_count(stats->states).data, stats->depth,
+                                   stats->liveness_checked > 0 ? "; checking recovery" : ""),
+                         TIME_NEVER, "");
 }
 
 static void prepare_check(const struct model_search *self, struct campaign_run *run) {
-    struct check *check = memset(run->own, 0, sizeof *check);
+    struct model_check *check = memset(run->private_data, 0, sizeof *check);
     check->header = run->spec.header;
-    check->trace = run->spec.scratch_trace;
+    check->trace_path = run->spec.scratch_trace;
     check->request = *self->request->model;
     check->request.config.elect.nodes = run->spec.header.elect.nodes;
 
@@ -113,7 +113,7 @@ static void prepare_check(const struct model_search *self, struct campaign_run *
     running = &run->spec;
     limits->interrupted = must_stop;
     limits->progress = self->request->limits.hides_progress ? NULL : show_progress;
-    if (is_alone(self->request))
+    if (is_only_search(self->request))
         return;
 
     limits->jobs = 1;
@@ -123,49 +123,50 @@ static void prepare_check(const struct model_search *self, struct campaign_run *
 
 static enum err run_checks(const struct model_search *self, struct campaign_run *run,
                            struct err_info *info) {
-    const struct model_request *asked = self->request->model;
-    const bool chooses_faults = asked->config.elect.broken.bits != 0 && !asked->bounds_faults;
-    struct check *check = run->own;
+    const struct model_request *requested = self->request->model;
+    const bool chooses_faults =
+        requested->config.elect.broken.bits != 0 && !requested->has_fault_bounds;
+    struct model_check *check = run->private_data;
     struct explore_config *config = &check->request.config;
 
     for (size_t i = 0; i < COUNT_OF(faults_for_rules); i++) {
         prepare_check(self, run);
         if (chooses_faults) {
             memcpy(config->bound, faults_for_rules[i], sizeof config->bound);
-            config->liveness =
-                config->elect.policy != QUORUM_NONE && explore_judges(config, PROPERTY_L1);
+            config->checks_liveness = config->elect.policy != QUORUM_NONE &&
+                                      explore_checks_property(config, PROPERTY_RECOVERY);
         }
 
-        const enum err err = check_run(check, info);
-        if (err != ERR_NONE || !chooses_faults || check->outcome != CHECK_HOLDS)
+        const enum err err = model_check_run(check, info);
+        if (err != ERR_NONE || !chooses_faults || check->outcome != MODEL_CHECK_PASSED)
             return err;
     }
 
     return ERR_NONE;
 }
 
-static bool can_explore(const struct check *check) {
-    return check->outcome != CHECK_REFUSED && check->outcome != CHECK_DOUBTFUL;
+static bool can_explore(const struct model_check *check) {
+    return check->outcome != MODEL_CHECK_REJECTED && check->outcome != MODEL_CHECK_INCONCLUSIVE;
 }
 
 /* Without random faults, a pass takes all states of at least one number of nodes. */
-static bool forbids_pass(const struct model_search *self, const struct check *check) {
-    if (is_alone(self->request))
-        return check->outcome != CHECK_HOLDS;
+static bool forbids_pass(const struct model_search *self, const struct model_check *check) {
+    if (is_only_search(self->request))
+        return check->outcome != MODEL_CHECK_PASSED;
 
-    return check->outcome == CHECK_STOPPED && self->progress->sizes_done == 0 &&
+    return check->outcome == MODEL_CHECK_STOPPED && self->progress->sizes_done == 0 &&
            self->request->limits.shard.index <= 1 && !test_has_search(self->request, SEARCH_RANDOM);
 }
 
-static void play(const struct campaign *campaign, struct campaign_run *run) {
+static void execute(const struct campaign *campaign, struct campaign_run *run) {
     const struct model_search *self = campaign->context;
-    const struct check *check = run->own;
+    const struct model_check *check = run->private_data;
     struct run_result *result = &run->result;
     struct err_info info = { "" };
 
     const enum err err = run_checks(self, run, &info);
     if (err != ERR_NONE) {
-        run_result_of_error(err, &info, result);
+        run_result_from_error(err, &info, result);
         return;
     }
 
@@ -173,28 +174,30 @@ static void play(const struct campaign *campaign, struct campaign_run *run) {
     result->has_started = true;
     result->has_scratch_trace = check->has_trace;
     result->end_us = check->violation.t_us;
-    result->property = check_failed_property(check);
+    result->property = model_check_failed_property(check);
 
     if (result->property != PROPERTY_COUNT) {
         result->verdict.exit = EXIT_VIOLATED;
         result->cause = CAUSE_VIOLATION;
     } else if (forbids_pass(self, check)) {
         result->verdict.exit = EXIT_INCONCLUSIVE;
-        result->cause = check->outcome == CHECK_STOPPED ? CAUSE_ENDED_EARLY : CAUSE_NOT_CHECKED;
+        result->cause =
+            check->outcome == MODEL_CHECK_STOPPED ? CAUSE_ENDED_EARLY : CAUSE_NOT_CHECKED;
     }
 }
 
 /* ---- its result ---- */
 
-static const char *repeat_command(const struct model_search *self, const struct check *check) {
+static const char *repeat_command(const struct model_search *self,
+                                  const struct model_check *check) {
     struct results *results = &self->reporter->results;
     const char *states = text_temp("%" PRIu64, check->request.limits.states_max);
-    const struct line_changes changes = {
+    const struct command_line_edits changes = {
         .without = { "time" },
         .with = { { .name = "only", .text = "model" },
                   { .name = "nodes", .text = text_temp("%d", check->request.config.elect.nodes) },
                   { .name = check->request.limits.jobs == 1 ? "jobs" : NULL, .text = "1" },
-                  { is_alone(self->request) ? NULL : "states", states, .is_setting = true } },
+                  { is_only_search(self->request) ? NULL : "states", states, .is_setting = true } },
         .unmet_needs = test_unmet_needs(1u << SEARCH_MODEL, check->header.subject),
     };
 
@@ -203,7 +206,7 @@ static const char *repeat_command(const struct model_search *self, const struct 
 
 /* A later turn with as many nodes takes over the entry of the earlier one. */
 static void update_entry(const struct model_search *self, struct campaign_run *run) {
-    const struct check *check = run->own;
+    const struct model_check *check = run->private_data;
     struct results *results = &self->reporter->results;
     struct model_progress *progress = self->progress;
     if (progress->entry == NULL)
@@ -213,59 +216,59 @@ static void update_entry(const struct model_search *self, struct campaign_run *r
     if (entry == NULL)
         return;
 
-    entry->place.position = TEST_SCENARIO_COUNT + SEARCH_MODEL + run->place.position;
+    entry->order.position = TEST_SCENARIO_COUNT + SEARCH_MODEL + run->order.position;
     entry->exit = run->result.verdict.exit;
     entry->cause = run->result.cause;
-    entry->length_us = run->result.end_us;
-    entry->is_skipped = !can_explore(check) && !is_alone(self->request);
-    check_words_fill(check, results, entry);
+    entry->duration_us = run->result.end_us;
+    entry->is_skipped = !can_explore(check) && !is_only_search(self->request);
+    model_check_report_fill(check, results, entry);
 
     if (entry->exit == EXIT_VIOLATED)
-        entry->repeat = repeat_command(self, check);
+        entry->repeat_command = repeat_command(self, check);
     if (entry->is_skipped)
         results_add_lines(results, &results->notes, text_temp(MODEL_GROUP ": %s", entry->reason));
 
     results->total[TOTAL_MODEL_STATES] += (int64_t)check->stats.states - (int64_t)progress->states;
     progress->states = check->stats.states;
-    reporter_take(self->reporter, entry, check->outcome == CHECK_VIOLATED ? run : NULL);
-    if (entry->exit == EXIT_VIOLATED && check->outcome != CHECK_VIOLATED)
-        keep_only_report(&self->reporter->keep, results);
+    reporter_add(self->reporter, entry, check->outcome == MODEL_CHECK_VIOLATED ? run : NULL);
+    if (entry->exit == EXIT_VIOLATED && check->outcome != MODEL_CHECK_VIOLATED)
+        save_create_folder(&self->reporter->save, results);
 }
 
 /* The next turn has more states if this one had too few, and otherwise more nodes. */
-static void plan_next_turn(const struct model_search *self, const struct check *check) {
+static void plan_next_round(const struct model_search *self, const struct model_check *check) {
     struct model_progress *progress = self->progress;
-    if (check->stats.limit == LIMIT_STATES && !is_alone(self->request) &&
-        progress->states_max < TURN_STATES_MOST &&
+    if (check->stats.limit == LIMIT_STATES && !is_only_search(self->request) &&
+        progress->states_max < ROUND_STATES_MAX &&
         progress->states_max < self->request->model->limits.states_max)
-        progress->states_max *= TURN_GROWTH;
+        progress->states_max *= ROUND_GROWTH;
     else
         *progress = (struct model_progress){ .sizes_done = progress->sizes_done + 1 };
 
-    progress->is_over = !can_explore(check) || check_failed_property(check) != PROPERTY_COUNT;
+    progress->is_over = !can_explore(check) || model_check_failed_property(check) != PROPERTY_COUNT;
 }
 
-static void take(struct campaign *campaign, struct campaign_run *run) {
+static void handle_result(struct campaign *campaign, struct campaign_run *run) {
     const struct model_search *self = campaign->context;
-    const struct check *check = run->own;
+    const struct model_check *check = run->private_data;
     struct results *results = &self->reporter->results;
     if (run->result.err != ERR_NONE) {
-        reporter_take(self->reporter, run_entry_add(results, run, MODEL_GROUP), NULL);
+        reporter_add(self->reporter, run_entry_add(results, run, MODEL_GROUP), NULL);
         self->progress->is_over = true;
         return;
     }
 
     /* A turn that the time has cut short may have got less far than the one before. */
-    if (check->outcome != CHECK_STOPPED || is_alone(self->request) ||
+    if (check->outcome != MODEL_CHECK_STOPPED || is_only_search(self->request) ||
         check->stats.states > self->progress->states)
         update_entry(self, run);
 
     results->total[TOTAL_WAIVED] |= check->program.waived;
     if (can_explore(check) && check->stats.states + check->program.runs > 0)
-        results_add_checked(results, &check->unjudged);
-    if (check->outcome == CHECK_HOLDS && is_alone(self->request))
-        check_words_note_gaps(check, results);
-    plan_next_turn(self, check);
+        results_add_checked(results, &check->unchecked);
+    if (check->outcome == MODEL_CHECK_PASSED && is_only_search(self->request))
+        model_check_report_limitations(check, results);
+    plan_next_round(self, check);
 }
 
 void search_model(const struct test_request *request, struct model_progress *progress,
@@ -283,36 +286,35 @@ void search_model(const struct test_request *request, struct model_progress *pro
     struct campaign campaign = {
         .context = &self,
         .count = nodes.last - nodes.first + 1,
-        .own_bytes = sizeof(struct check),
+        .private_data_bytes = sizeof(struct model_check),
         .next = next,
-        .play = play,
-        .take = take,
-        .positions_begun = progress->sizes_done,
+        .execute = execute,
+        .on_result = handle_result,
+        .positions_started = progress->sizes_done,
     };
     const struct campaign_limits limits = { .shard = request->limits.shard,
                                             .deadline_us = request->limits.deadline_us,
                                             .hides_progress = true };
 
-    if (is_alone(request) && request->settings->programs.stable)
-        results->total[TOTAL_REQUIRED] |= PROPERTY_BIT(L3);
+    if (is_only_search(request) && request->settings->programs.stable)
+        results->total[TOTAL_REQUIRED] |= PROPERTY_BIT(STABILITY);
     if (progress->states_max == 0)
-        progress->states_max = TURN_STATES_LEAST;
-    campaign_play(&campaign, &limits);
+        progress->states_max = ROUND_STATES_MIN;
+    campaign_execute(&campaign, &limits);
 
     progress->is_over |= campaign.ending != ENDING_COMPLETE;
-    if (is_alone(request) || campaign.ending == ENDING_ERROR)
+    if (is_only_search(request) || campaign.ending == ENDING_ERROR)
         results_add_campaign(results, &campaign);
 }
 
 void search_model_describe(const struct results *results, struct text *out) {
-    const char *before = "";
+    const char *separator = "";
     for (size_t i = 0; i < results->count; i++) {
         const struct entry *entry = results->entry[i];
-        if (!text_equal(entry->group, MODEL_GROUP) || entry->exit != EXIT_HOLDS ||
-            entry->is_skipped)
+        if (!text_equal(entry->group, MODEL_GROUP) || entry->exit != EXIT_PASS || entry->is_skipped)
             continue;
 
-        text_addf(out, "%s%s", before, entry->reason);
-        before = "; ";
+        text_addf(out, "%s%s", separator, entry->reason);
+        separator = "; ";
     }
 }

@@ -41,13 +41,13 @@ static bool has_time(const struct tester *self) {
 
 static void try_scenarios(struct tester *self, uint64_t count) {
     if (may_try(self, SEARCH_SCENARIOS))
-        scenario_search_play(&self->scenarios, count);
+        scenario_search_run(&self->scenarios, count);
 }
 
 /* These two return whether a further turn may be of use. */
 
 static bool try_seeds(struct tester *self) {
-    return may_try(self, SEARCH_RANDOM) && has_time(self) && random_search_play(&self->random);
+    return may_try(self, SEARCH_RANDOM) && has_time(self) && random_search_run_round(&self->random);
 }
 
 static bool try_model(struct tester *self) {
@@ -55,7 +55,7 @@ static bool try_model(struct tester *self) {
     if (!may_try(self, SEARCH_MODEL) || self->model.is_over)
         return false;
 
-    if (self->random.gives_no_memory) {
+    if (self->random.is_memory_missing) {
         results_add_lines(results, &results->notes, MODEL_GROUP ": report `memory`");
         return false;
     }
@@ -67,7 +67,7 @@ static bool try_model(struct tester *self) {
     return true;
 }
 
-static void take_turns(struct tester *self) {
+static void interleave_searches(struct tester *self) {
     if (test_has_search(self->request, SEARCH_RANDOM))
         random_search_begin(&self->random);
     else if (test_has_search(self->request, SEARCH_SCENARIOS))
@@ -100,17 +100,17 @@ static void describe_subject(const struct trace_header *header, struct text *out
 /* Says what a program would have to report for the properties that were not checked. */
 static void name_missing_fields(struct results *results) {
     static const char *const field[PROPERTY_COUNT] = {
-        [PROPERTY_S1] = "term",
-        [PROPERTY_S2] = "lease_ms",
-        [PROPERTY_S3] = "term",
-        [PROPERTY_S6] = "leader",
+        [PROPERTY_ELECTION_SAFETY] = "term",
+        [PROPERTY_SINGLE_LEADER] = "lease_ms",
+        [PROPERTY_VOTE_AND_TERM] = "term",
+        [PROPERTY_KNOWN_LEADER] = "leader",
     };
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        const char **why = &results->unchecked[i];
-        if (field[i] != NULL && **why != '\0')
-            *why = results_copy(
-                results, text_temp("%s; if the election has one, report `%s`", *why, field[i]));
+        const char **reason = &results->unchecked[i];
+        if (field[i] != NULL && **reason != '\0')
+            *reason = results_copy(
+                results, text_temp("%s; if the election has one, report `%s`", *reason, field[i]));
     }
 }
 
@@ -123,29 +123,30 @@ static void note_subject(const struct run_spec *spec, struct results *results) {
     results->subject = results_copy(results, subject.data);
     results->total[TOTAL_REQUIRED] = (int64_t)spec->required;
 
-    for (enum property property = PROPERTY_S1; property <= PROPERTY_S2; property++) {
+    for (enum property property = PROPERTY_ELECTION_SAFETY; property <= PROPERTY_SINGLE_LEADER;
+         property++) {
         if (property_applies(property, header->subject, header->elect.policy))
             results->total[TOTAL_TWO_LEADERS] |= INT64_C(1) << property;
     }
 }
 
-int test_play(const struct test_request *request, const struct reporter_request *output) {
+int test_execute(const struct test_request *request, const struct reporter_request *output) {
     struct tester self = {
         .request = request,
         .scenarios = { .request = request, .reporter = &self.reporter },
         .random = { .request = request, .reporter = &self.reporter },
     };
 
-    const int refusal = reporter_open(&self.reporter, &test_results, output);
-    if (refusal != EXIT_HOLDS)
-        return refusal;
+    const int exit_code = reporter_open(&self.reporter, &test_results, output);
+    if (exit_code != EXIT_PASS)
+        return exit_code;
 
     signals_install();
     note_subject(&request->spec, &self.reporter.results);
     if (request->spec.header.subject->runs_in_real_time)
         search_clusters(request, &self.reporter);
     else
-        take_turns(&self);
+        interleave_searches(&self);
 
     if (request->spec.header.subject->runs_command &&
         self.reporter.results.total[TOTAL_RANDOM_RUNS] > 0)

@@ -20,13 +20,13 @@
 #include "report/reproduce.h"
 #include "report/sections.h"
 
-enum { WORDS_BYTES = 4000 };
+enum { DESCRIPTION_BYTES = 4000 };
 
 /* Returns the first entry with the worst verdict, or NULL if all have passed. */
 static const struct entry *find_worst(const struct results *results) {
     const int exit = results_worst_exit(results);
 
-    for (size_t i = 0; i < results->count && exit != EXIT_HOLDS; i++) {
+    for (size_t i = 0; i < results->count && exit != EXIT_PASS; i++) {
         if (!results->entry[i]->is_skipped && results->entry[i]->exit == exit)
             return results->entry[i];
     }
@@ -48,7 +48,7 @@ static void describe_scenarios(const struct results *results, struct text *out) 
     for (size_t i = 0; i < results->count; i++) {
         const struct entry *entry = results->entry[i];
         if (text_equal(entry->group, SCENARIOS_GROUP) && !entry->is_skipped &&
-            entry->exit == EXIT_HOLDS)
+            entry->exit == EXIT_PASS)
             add_item(out, entry->name);
     }
 }
@@ -58,9 +58,9 @@ static void describe_simulated(const int64_t *total, struct text *out) {
     text_add(out, " with ");
     add_count(out, total[TOTAL_FAULTS], "fault");
 
-    if (total[TOTAL_LASTING_RUNS] > 0)
+    if (total[TOTAL_PERMANENT_FAULT_RUNS] > 0)
         text_addf(out, "; in %s of the runs some were never repaired",
-                  short_count((uint64_t)total[TOTAL_LASTING_RUNS]).data);
+                  short_count((uint64_t)total[TOTAL_PERMANENT_FAULT_RUNS]).data);
     if (total[TOTAL_WORST_SPLIT_BRAIN] > 0)
         text_addf(out, "; one had a split brain of %s, which no checked property forbids",
                   summary_time(total[TOTAL_WORST_SPLIT_BRAIN]).data);
@@ -73,12 +73,12 @@ static void describe_random(const struct results *results, struct text *out) {
     else
         search_clusters_describe(results, out);
 
-    if (total[TOTAL_WORST_LINGERING] > 0)
+    if (total[TOTAL_WORST_STALE_LEADER] > 0)
         text_addf(out, "; in one, two nodes claimed to lead for %s",
-                  summary_time(total[TOTAL_WORST_LINGERING]).data);
+                  summary_time(total[TOTAL_WORST_STALE_LEADER]).data);
 }
 
-static const struct search_words {
+static const struct search_reporter {
     const char *name;
     void (*describe)(const struct results *results, struct text *out);
 } searches[TEST_SEARCHES] = {
@@ -102,12 +102,12 @@ static void describe_details(const struct results *results, struct text *out) {
 
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT; kind++) {
         if ((total[TOTAL_SITUATIONS] >> kind & 1) == 0)
-            text_addf(out, "never seen: %s\n", sometimes_table[kind].help);
+            text_addf(out, "never seen: %s\n", sometimes_table[kind].description);
     }
 }
 
 void test_results_add_random(struct results *results) {
-    struct text details = text_local(WORDS_BYTES);
+    struct text details = text_local(DESCRIPTION_BYTES);
     describe_random(results, &details);
     if (details.length == 0 || find_worst(results) != NULL)
         return;
@@ -119,7 +119,7 @@ void test_results_add_random(struct results *results) {
     text_add_char(&details, '\n');
     describe_details(results, &details);
 
-    entry->place = (struct run_place){ TEST_SCENARIO_COUNT, .part = results->shard.index - 1 };
+    entry->order = (struct run_order){ TEST_SCENARIO_COUNT, .part = results->shard.index - 1 };
     entry->reason = "no failure was found";
     entry->details = results_copy(results, details.data);
 }
@@ -135,13 +135,13 @@ static int64_t unchecked_bits(const struct results *results) {
 
 static bool has_too_few_runs(const struct results *results, struct text *reason) {
     const int64_t runs = results->total[TOTAL_RANDOM_RUNS],
-                  due = results->total[TOTAL_RANDOM_RUNS_DUE];
-    if (runs >= due)
+                  required = results->total[TOTAL_RANDOM_RUNS_REQUIRED];
+    if (runs >= required)
         return false;
 
     text_add(reason, "the time was up after ");
     add_count(reason, runs, "random run");
-    text_addf(reason, ", and a pass takes %d; give a longer --time", (int)due);
+    text_addf(reason, ", and a pass takes %d; give a longer --time", (int)required);
     return true;
 }
 
@@ -155,15 +155,15 @@ static bool cannot_see_two_leaders(const struct results *results, struct text *r
     return true;
 }
 
-static bool lacks_required(const struct results *results, struct text *reason) {
+static bool has_unchecked_required(const struct results *results, struct text *reason) {
     const int64_t required = results->total[TOTAL_REQUIRED];
     const bool requires_all = (required >> PROPERTY_COUNT & 1) != 0;
-    const int64_t lacking = unchecked_bits(results) & (requires_all ? INT64_MAX : required);
-    if (lacking == 0)
+    const int64_t missing = unchecked_bits(results) & (requires_all ? INT64_MAX : required);
+    if (missing == 0)
         return false;
 
     text_addf(reason, "%s is required, but could not be checked",
-              property_title((enum property)__builtin_ctzll((uint64_t)lacking)));
+              property_title((enum property)__builtin_ctzll((uint64_t)missing)));
     return true;
 }
 
@@ -178,8 +178,8 @@ static bool waives_too_much(const struct results *results, struct text *reason) 
     return true;
 }
 
-static bool lacks_takeover(const struct results *results, struct text *reason) {
-    if (results->total[TOTAL_RANDOM_RUNS] < TEST_RUNS_LEAST ||
+static bool has_no_takeover(const struct results *results, struct text *reason) {
+    if (results->total[TOTAL_RANDOM_RUNS] < TEST_RUNS_MIN ||
         results->total[TOTAL_TAKEOVER_RUNS] > 0)
         return false;
 
@@ -187,11 +187,11 @@ static bool lacks_takeover(const struct results *results, struct text *reason) {
     return true;
 }
 
-static bool is_open(const struct results *results, struct text *reason) {
+static bool is_inconclusive(const struct results *results, struct text *reason) {
     return waives_too_much(results, reason) || has_too_few_runs(results, reason) ||
-           search_clusters_conclude(results, reason) != EXIT_HOLDS ||
-           cannot_see_two_leaders(results, reason) || lacks_required(results, reason) ||
-           lacks_takeover(results, reason);
+           search_clusters_conclude(results, reason) != EXIT_PASS ||
+           cannot_see_two_leaders(results, reason) || has_unchecked_required(results, reason) ||
+           has_no_takeover(results, reason);
 }
 
 static int conclude(const struct results *results, struct text *reason) {
@@ -201,25 +201,25 @@ static int conclude(const struct results *results, struct text *reason) {
         text_addf(reason, "%s: %s", worst->name, worst->reason);
     else if (!results_are_complete(results))
         text_add(reason, "no failure so far");
-    else if (is_open(results, reason))
+    else if (is_inconclusive(results, reason))
         return EXIT_INCONCLUSIVE;
     else
         text_add(reason, "no failure was found");
 
-    return EXIT_HOLDS;
+    return EXIT_PASS;
 }
 
 /* ---- what was not covered ---- */
 
 /* Adds "A, B: why" to the lines for each reason, in the order of their first uses. */
-static void describe_gaps(const char *const name[], const char *const why[], int count,
+static void describe_gaps(const char *const name[], const char *const reasons[], int count,
                           struct text *lines) {
     for (int first = 0; first < count; first++) {
         struct text names = text_local(RUN_LINE_BYTES);
-        bool is_new = why[first][0] != '\0';
+        bool is_new = reasons[first][0] != '\0';
 
         for (int i = 0; i < count && is_new; i++) {
-            if (!text_equal(why[i], why[first]))
+            if (!text_equal(reasons[i], reasons[first]))
                 continue;
 
             is_new = i >= first;
@@ -227,7 +227,7 @@ static void describe_gaps(const char *const name[], const char *const why[], int
         }
 
         if (is_new)
-            text_addf(lines, "%s: %s\n", names.data, why[first]);
+            text_addf(lines, "%s: %s\n", names.data, reasons[first]);
     }
 }
 
@@ -241,18 +241,18 @@ static void describe_unchecked(const struct results *results, struct text *lines
 }
 
 static void describe_skipped(const struct results *results, struct text *lines) {
-    const char *names[TEST_SCENARIO_COUNT] = { NULL }, *why[TEST_SCENARIO_COUNT] = { NULL };
+    const char *names[TEST_SCENARIO_COUNT] = { NULL }, *reasons[TEST_SCENARIO_COUNT] = { NULL };
     int count = 0;
 
     for (size_t i = 0; i < results->count && count < TEST_SCENARIO_COUNT; i++) {
         const struct entry *entry = results->entry[i];
         if (entry->is_skipped && text_equal(entry->group, SCENARIOS_GROUP)) {
             names[count] = entry->name;
-            why[count++] = entry->reason;
+            reasons[count++] = entry->reason;
         }
     }
 
-    describe_gaps(names, why, count, lines);
+    describe_gaps(names, reasons, count, lines);
 }
 
 static void describe_waived(const struct results *results, struct text *lines) {
@@ -266,7 +266,7 @@ static void describe_waived(const struct results *results, struct text *lines) {
 /* ---- the document ---- */
 
 static void add_list(struct document *out, const char *heading, const char *lines) {
-    struct text line = text_local(WORDS_BYTES);
+    struct text line = text_local(DESCRIPTION_BYTES);
     if (lines[0] != '\0')
         document_add(out, BLOCK_HEADING, "%s", heading);
 
@@ -276,18 +276,18 @@ static void add_list(struct document *out, const char *heading, const char *line
 
 static void add_coverage(const struct results *results, enum audience audience,
                          struct document *out) {
-    struct text covered = text_local(2 * WORDS_BYTES);
+    struct text covered = text_local(2 * DESCRIPTION_BYTES);
     for (enum test_search search = 0; search < TEST_SEARCHES; search++) {
-        struct text words = text_local(WORDS_BYTES);
-        searches[search].describe(results, &words);
-        if (words.length > 0)
-            text_addf(&covered, "%s: %s\n", searches[search].name, words.data);
+        struct text text = text_local(DESCRIPTION_BYTES);
+        searches[search].describe(results, &text);
+        if (text.length > 0)
+            text_addf(&covered, "%s: %s\n", searches[search].name, text.data);
     }
     add_list(out, "Covered", covered.data);
 
     /* If nothing has run, only what was left out on purpose is worth a line. */
     const bool has_run = covered.length > 0 || find_worst(results) != NULL;
-    struct text gaps = text_local(2 * WORDS_BYTES);
+    struct text gaps = text_local(2 * DESCRIPTION_BYTES);
     describe_waived(results, &gaps);
     if (has_run)
         describe_unchecked(results, &gaps);
@@ -296,7 +296,7 @@ static void add_coverage(const struct results *results, enum audience audience,
         text_add(&gaps, results->notes);
     add_list(out, "Not covered", gaps.data);
 
-    struct text details = text_local(WORDS_BYTES);
+    struct text details = text_local(DESCRIPTION_BYTES);
     if (audience >= FOR_VERBOSE)
         describe_details(results, &details);
     add_list(out, "In the random runs", details.data);
@@ -309,7 +309,7 @@ static void add_failure_report(const struct results *results, const struct entry
     if (entry->record != NULL && entry->record->header.engine == ENGINE_SIM &&
         text_equal(entry->group, RANDOM_GROUP)) {
         document_add(out, BLOCK_HEADING, "As a scenario");
-        repeat_add_recorded(out, entry->record);
+        reproduce_add_recorded(out, entry->record);
     }
 }
 
@@ -326,9 +326,9 @@ static void add_failures(const struct results *results, const struct entry *firs
         if (entry == first || entry->is_skipped || entry->exit != EXIT_VIOLATED)
             continue;
 
-        document_add_toned(out, BLOCK_RESULT, TONE_BAD, "%s\t%s: %s", entry_verdict_word(entry),
-                           entry->name, entry->reason);
-        document_add(out, BLOCK_LINES, "to repeat: %s", entry->repeat);
+        document_add_with_tone(out, BLOCK_RESULT, TONE_BAD, "%s\t%s: %s", entry_verdict_word(entry),
+                               entry->name, entry->reason);
+        document_add(out, BLOCK_LINES, "to repeat: %s", entry->repeat_command);
     }
 
     struct text busy = text_local(RUN_LINE_BYTES);
@@ -338,9 +338,9 @@ static void add_failures(const struct results *results, const struct entry *firs
 
     if (results->total[TOTAL_CLUSTER_RUNS] > 0)
         document_add(out, BLOCK_LINES, "under test: %s", results->subject);
-    if (results->missing[0] != '\0')
+    if (results->missing_shards[0] != '\0')
         document_add(out, BLOCK_PARAGRAPH, "shards that are missing or incomplete: %s",
-                     results->missing);
+                     results->missing_shards);
 }
 
 static void describe(const struct results *results, enum audience audience, struct document *out) {
@@ -350,14 +350,14 @@ static void describe(const struct results *results, enum audience audience, stru
     } else if (audience == FOR_REPORT) {
         sections_add_title(out, text_temp("Test of %s", results->subject), "");
         sections_add_verdict(out, results->exit, results->reason);
-        repeat_add_command(out, results->command, NULL);
+        reproduce_add_command(out, results->command, NULL);
     }
 
     /* A failure ends the output only if its verdict is that of the whole command. */
     if (audience != FOR_REPORT &&
         (worst == NULL || (worst->exit != results->exit && results->exit < EXIT_SIGNAL_BASE))) {
-        document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_word(results->exit), results->subject,
-                     results->reason);
+        document_add(out, BLOCK_RESULT, "%s\t%s: %s", verdict_label(results->exit),
+                     results->subject, results->reason);
     }
 
     if (worst == NULL || audience != FOR_REPORT)

@@ -11,23 +11,23 @@
 #include "runtime/io/interrupt.h"
 
 uint64_t test_seed_count(const struct test_request *request) {
-    return request->has_seeds ? request->seeds.last - request->seeds.first + 1 : CAMPAIGN_ENDLESS;
+    return request->has_seeds ? request->seeds.last - request->seeds.first + 1 : CAMPAIGN_UNBOUNDED;
 }
 
 int64_t test_recover_us(const struct test_request *request) {
-    const int64_t given_us = request->settings->programs.recover_us;
-    return given_us != 0 ? given_us : TEST_RECOVER_US;
+    const int64_t specified_us = request->settings->programs.recover_us;
+    return specified_us != 0 ? specified_us : TEST_RECOVER_US;
 }
 
 bool test_is_over(const struct results *results) {
     const int exit = results_worst_exit(results);
-    return (exit != EXIT_HOLDS && exit != EXIT_INCONCLUSIVE) || results->lacks_memory ||
-           results->ending > ENDING_TIME_UP;
+    return (exit != EXIT_PASS && exit != EXIT_INCONCLUSIVE) || results->is_out_of_memory ||
+           results->ending > ENDING_TIME_LIMIT;
 }
 
-bool test_run_is_void(const struct run_result *result) {
+bool test_run_was_interrupted(const struct run_result *result) {
     return result->cause == CAUSE_INTERRUPTED ||
-           (signals_pending() != 0 && result->property == PROPERTY_N1);
+           (signals_pending() != 0 && result->property == PROPERTY_NODE_PROTOCOL);
 }
 
 static unsigned unmet_by_searches(unsigned searches) {
@@ -47,15 +47,16 @@ unsigned test_unmet_needs(unsigned searches, const struct subject *subject) {
 }
 
 void test_add_repeat(struct results *results, struct entry *entry, enum test_search search,
-                     uint64_t seed, const char *lasting) {
+                     uint64_t seed, const char *permanent_faults) {
     const struct short_text digits = short_format("%" PRIu64, seed);
-    const struct line_changes changes = {
+    const struct command_line_edits changes = {
         .without = { "seeds", "time" },
         .with = { { .name = "only", .text = search == SEARCH_RANDOM ? "random" : "scenarios" },
                   { .name = "seed", .text = digits.data },
-                  { lasting != NULL ? "lasting" : NULL, lasting, .is_setting = true } },
+                  { permanent_faults != NULL ? "lasting" : NULL, permanent_faults,
+                    .is_setting = true } },
         .unmet_needs = unmet_by_searches(1u << search),
     };
 
-    entry->repeat = results_command(results, &changes);
+    entry->repeat_command = results_command(results, &changes);
 }

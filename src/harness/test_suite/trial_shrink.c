@@ -16,44 +16,44 @@ enum { VARIATIONS = 3 };
 
 _Static_assert((int)FAULTS_MAX <= (int)ITEMS_MAX, "each command is an item");
 
-struct shrinking {
+struct shrink_state {
     const struct run_spec *spec;
-    int lives_left;
+    int starts_left;
 
     struct fault_plan *best;
     struct trial *failure; /* of that plan */
 
-    struct fault_plan whole, attempt;
+    struct fault_plan original, attempt;
     struct trial trial; /* of the attempt */
     struct run_result result;
 };
 
 /* ---- each of these keeps a part of `count` items, or returns false if it cannot ---- */
 
-typedef bool keep_items(struct fault_plan *plan, struct item_set part, int count);
+typedef bool keep_items(struct fault_plan *plan, struct item_set subset, int count);
 
 /* The worst candidate is the first item. */
-static bool keep_nodes(struct fault_plan *plan, struct item_set part, int count) {
+static bool keep_nodes(struct fault_plan *plan, struct item_set subset, int count) {
     for (int i = 0; i < count; i++) {
-        if (!items_have(part, i) && !plan_without_node(plan, (uint8_t)(count - 1 - i)))
+        if (!item_set_has(subset, i) && !plan_remove_node(plan, (uint8_t)(count - 1 - i)))
             return false;
     }
 
     return true;
 }
 
-static bool keep_aimed_faults(struct fault_plan *plan, struct item_set part, int count) {
-    plan->part.dropped = part;
+static bool keep_scheduled_faults(struct fault_plan *plan, struct item_set subset, int count) {
+    plan->subset.dropped = subset;
     for (int i = 0; i < count; i++)
-        items_flip(&plan->part.dropped, i);
+        item_set_flip(&plan->subset.dropped, i);
     return true;
 }
 
 /* The last command is the first item.  The cures stay: without them no leader would be due. */
-static bool keep_commands(struct fault_plan *plan, struct item_set part, int count) {
+static bool keep_commands(struct fault_plan *plan, struct item_set subset, int count) {
     uint16_t kept = 0;
     for (int i = 0; i < plan->count; i++) {
-        if (i >= count || items_have(part, count - 1 - i))
+        if (i >= count || item_set_has(subset, count - 1 - i))
             plan->fault[kept++] = plan->fault[i];
     }
 
@@ -63,78 +63,78 @@ static bool keep_commands(struct fault_plan *plan, struct item_set part, int cou
 
 /* ---- playing ---- */
 
-static bool may_go_on(const struct shrinking *self) {
-    return self->lives_left > 0 && self->result.err == ERR_NONE && !run_must_stop(self->spec);
+static bool can_continue(const struct shrink_state *self) {
+    return self->starts_left > 0 && self->result.err == ERR_NONE && !run_must_stop(self->spec);
 }
 
-static bool fails_after_cures(const struct trial *trial) {
-    return event_violated_us(&trial->violation) > trial->done.calm_us;
+static bool fails_after_repairs(const struct trial *trial) {
+    return event_violated_us(&trial->violation) > trial->recorded.faults_end_us;
 }
 
-static bool fails_alike(const struct shrinking *self) {
+static bool has_same_failure(const struct shrink_state *self) {
     const struct trial *trial = &self->trial, *failure = self->failure;
     if (!trial->has_failed || trial->violation.property != failure->violation.property)
         return false;
 
     /* To miss a leader amid the faults is another claim than to miss one after the cures, and one
      * that is false of a program in which not every node votes. */
-    if (self->best->programs != NULL && failure->violation.property == PROPERTY_L1 &&
-        fails_after_cures(failure) && !fails_after_cures(trial))
+    if (self->best->programs != NULL && failure->violation.property == PROPERTY_RECOVERY &&
+        fails_after_repairs(failure) && !fails_after_repairs(trial))
         return false;
 
-    return self->best->as_done || trial->done.count <= failure->done.count;
+    return self->best->is_recorded || trial->recorded.count <= failure->recorded.count;
 }
 
 /* Returns true if the attempt has become the best plan. */
-static bool try_attempt(struct shrinking *self) {
+static bool try_attempt(struct shrink_state *self) {
     struct fault_plan *attempt = &self->attempt;
-    attempt->part.variation = self->best->part.variation;
+    attempt->subset.variation = self->best->subset.variation;
 
-    for (int left = attempt->as_done ? 1 : VARIATIONS; left > 0 && may_go_on(self); left--) {
-        trial_play(&self->trial, attempt, self->spec, NULL, &self->result);
-        self->lives_left -= self->trial.lives;
-        if (fails_alike(self)) {
+    for (int left = attempt->is_recorded ? 1 : VARIATIONS; left > 0 && can_continue(self); left--) {
+        trial_execute(&self->trial, attempt, self->spec, NULL, &self->result);
+        self->starts_left -= self->trial.node_starts;
+        if (has_same_failure(self)) {
             *self->best = *attempt;
             *self->failure = self->trial;
             return true;
         }
 
-        attempt->part.variation++;
+        attempt->subset.variation++;
     }
 
     return false;
 }
 
-static void shrink(struct shrinking *self, keep_items *keep, int count) {
+static void shrink(struct shrink_state *self, keep_items *keep, int count) {
     struct shrinker shrinker;
-    struct item_set part;
-    self->whole = *self->best;
-    shrinker_begin(&shrinker,
-                   (struct shrink_task){ .count = count, .tries = 1, .tries_empty = true });
+    struct item_set subset;
+    self->original = *self->best;
+    shrinker_init(&shrinker,
+                  (struct shrink_task){ .count = count, .tries = 1, .tries_empty = true });
 
-    while (may_go_on(self) && shrinker_next(&shrinker, &part)) {
-        self->attempt = self->whole;
-        (void)shrinker_result(&shrinker, part,
-                              keep(&self->attempt, part, count) && try_attempt(self));
+    while (can_continue(self) && shrinker_next(&shrinker, &subset)) {
+        self->attempt = self->original;
+        (void)shrinker_report(&shrinker, subset,
+                              keep(&self->attempt, subset, count) && try_attempt(self));
     }
 }
 
 int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_spec *spec,
-                 int lives) {
+                 int max_node_starts) {
     REQUIRE(trial->has_failed);
-    struct shrinking *self = calloc(1, sizeof *self);
+    struct shrink_state *self = calloc(1, sizeof *self);
     if (self == NULL) {
         (void)exit_code_report(ERR_NO_MEMORY, NULL);
         return 0;
     }
 
     self->spec = spec;
-    self->lives_left = lives;
+    self->starts_left = max_node_starts;
     self->best = plan;
     self->failure = trial;
 
     const uint8_t nodes = plan->config.nodes;
-    if (plan->as_done) {
+    if (plan->is_recorded) {
         shrink(self, keep_commands, plan_count_faults(plan));
         shrink(self, keep_nodes, nodes);
         if (plan->config.nodes < nodes)
@@ -142,11 +142,11 @@ int trial_shrink(struct trial *trial, struct fault_plan *plan, const struct run_
     } else {
         /* Another size draws other schedules, so it is settled first. */
         shrink(self, keep_nodes, nodes);
-        shrink(self, keep_aimed_faults, trial->reached);
+        shrink(self, keep_scheduled_faults, trial->reached_faults);
     }
 
     (void)exit_code_report(self->result.err, &self->result.info);
-    lives -= self->lives_left;
+    max_node_starts -= self->starts_left;
     free(self);
-    return lives;
+    return max_node_starts;
 }

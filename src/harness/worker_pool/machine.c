@@ -52,8 +52,8 @@ static void limit_memory(struct machine *self, const char *group, struct memory_
         self->free_memory_bytes = free_bytes > 0 ? free_bytes : 0;
 
     /* The groups further up also count the kills of other people's jobs. */
-    if (self->memory_kills < 0)
-        self->memory_kills = read_number(group, files.kills, "oom_kill ");
+    if (self->oom_kills < 0)
+        self->oom_kills = read_number(group, files.kills, "oom_kill ");
 }
 
 static void read_group(struct machine *self, const char *group) {
@@ -82,13 +82,13 @@ static void read_groups(struct machine *self, const char *list, const char *key,
 }
 
 struct machine machine_read(const char *folder) {
-    const struct core_totals cores = core_meter_read_cores();
+    const struct cpu_totals cores = cpu_meter_read_cores();
     const int64_t available_kib = read_number("/proc", "meminfo", "MemAvailable:");
     struct machine self = {
         .cores = cores.cores > 0 ? cores.cores : 1,
         .free_memory_bytes = available_kib >= 0 ? available_kib * 1024 : MACHINE_UNLIMITED,
         .free_disk_bytes = MACHINE_UNLIMITED,
-        .memory_kills = -1,
+        .oom_kills = -1,
     };
     self.quota_cores = self.cores;
 
@@ -105,7 +105,7 @@ struct machine machine_read(const char *folder) {
     return self;
 }
 
-bool machine_fits(const struct machine *self, struct resources total) {
+bool machine_has_capacity(const struct machine *self, struct resources total) {
     return (double)total.millicores / 1000 <= USABLE_FRACTION * self->quota_cores &&
            (double)(total.memory_mib * MIB_BYTES) <=
                USABLE_FRACTION * (double)self->free_memory_bytes &&

@@ -14,11 +14,11 @@ struct machine {
     double cores;       /* that we may run on */
     double quota_cores; /* how many of those we may keep busy */
     int64_t free_memory_bytes, free_disk_bytes;
-    int64_t memory_kills; /* a running total of the processes that our memory limit has cost */
+    int64_t oom_kills; /* a running total of the processes that our memory limit has cost */
 };
 
 /* Takes a reading.  The disk is that of `folder`. */
 struct machine machine_read(const char *folder);
 /* Returns whether the machine can provide `total` and keep a quarter of everything in reserve, for
  * starts, failovers and growth. */
-bool machine_fits(const struct machine *self, struct resources total);
+bool machine_has_capacity(const struct machine *self, struct resources total);

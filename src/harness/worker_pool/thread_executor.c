@@ -23,7 +23,7 @@ struct thread_pool {
     struct job *waiting, *ended;
     bool is_closing;
 
-    int borrowed; /* jobs that were added and not collected */
+    int outstanding; /* jobs that were added and not collected */
     int count, count_max;
     pthread_t thread[];
 };
@@ -36,8 +36,8 @@ static void push(struct job **queue, struct job *job) {
     *queue = job;
 }
 
-static void put_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled,
-                    struct job *job) {
+static void push_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled,
+                     struct job *job) {
     pthread_mutex_lock(&self->lock);
     push(queue, job);
     pthread_mutex_unlock(&self->lock);
@@ -45,7 +45,7 @@ static void put_job(struct thread_pool *self, struct job **queue, pthread_cond_t
 }
 
 /* Waits for the first job of a queue.  Returns NULL if the pool closes. */
-static struct job *take_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled) {
+static struct job *pop_job(struct thread_pool *self, struct job **queue, pthread_cond_t *filled) {
     pthread_mutex_lock(&self->lock);
     while (*queue == NULL && !self->is_closing)
         pthread_cond_wait(filled, &self->lock);
@@ -57,13 +57,13 @@ static struct job *take_job(struct thread_pool *self, struct job **queue, pthrea
     return job;
 }
 
-static void *work(void *pool) {
+static void *thread_main(void *pool) {
     struct thread_pool *self = pool;
 
-    for (struct job *job; (job = take_job(self, &self->waiting, &self->has_waiting)) != NULL;) {
+    for (struct job *job; (job = pop_job(self, &self->waiting, &self->has_waiting)) != NULL;) {
         if (!run_must_stop(&job->run.spec))
-            job_play(job);
-        put_job(self, &self->ended, &self->has_ended, job);
+            job_execute(job);
+        push_job(self, &self->ended, &self->has_ended, job);
     }
 
     return NULL;
@@ -101,30 +101,30 @@ static enum err add(void *pool, struct job *job, struct err_info *info) {
     struct thread_pool *self = pool;
 
     if (self->count < self->count_max) {
-        if (!sys_thread(&self->thread[self->count], work, self))
+        if (!sys_thread(&self->thread[self->count], thread_main, self))
             return err_describe(info, ERR_NO_THREAD, "cannot start a job: %s; try fewer (--jobs)",
                                 strerror(errno));
         self->count++;
     }
 
-    self->borrowed++;
-    put_job(self, &self->waiting, &self->has_waiting, job);
+    self->outstanding++;
+    push_job(self, &self->waiting, &self->has_waiting, job);
     return ERR_NONE;
 }
 
 static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) {
     const struct thread_pool *self = pool;
 
-    return jobs < self->count_max * (campaign->plans_late ? 1 : JOBS_PER_THREAD);
+    return jobs < self->count_max * (campaign->plans_lazily ? 1 : JOBS_PER_THREAD);
 }
 
 static struct job *collect(void *pool) {
     struct thread_pool *self = pool;
-    if (self->borrowed == 0)
+    if (self->outstanding == 0)
         return NULL;
 
-    self->borrowed--;
-    return take_job(self, &self->ended, &self->has_ended);
+    self->outstanding--;
+    return pop_job(self, &self->ended, &self->has_ended);
 }
 
 const struct executor thread_executor = {

@@ -43,37 +43,37 @@ struct worker_page {
 
     /* These are read when the worker has ended. */
     pid_t guard; /* of its launcher, until that is closed */
-    bool has_played;
+    bool has_run;
     struct campaign_run run;
-    max_align_t own[];
+    max_align_t private_data[];
 };
 
 /* ---- in the worker ---- */
 
-static struct worker_page *own_page; /* NULL in the parent */
+static struct worker_page *shared_page; /* NULL in the parent */
 
 static void set_phase(const char *name) {
-    own_page->phase = name;
+    shared_page->phase = name;
 }
 
-static void show_wait(const char *what, bool is_urgent) {
-    if (!text_equal(own_page->wait, what))
-        text_copy(own_page->wait, sizeof own_page->wait, what);
-    own_page->is_urgent = is_urgent;
+static void show_wait(const char *description, bool is_urgent) {
+    if (!text_equal(shared_page->wait, description))
+        text_copy(shared_page->wait, sizeof shared_page->wait, description);
+    shared_page->is_urgent = is_urgent;
 }
 
 /* Our copy of the job has the same address as the parent's, so its pointers hold there, too. */
-static void play(struct job *job) {
+static void execute_job(struct job *job) {
     job->run.spec.on_phase = set_phase;
-    job_play(job);
+    job_execute(job);
     (void)fflush(stdout);
 
-    own_page->run = job->run;
-    memcpy(own_page->own, job->own, job->campaign->own_bytes);
-    own_page->has_played = true;
+    shared_page->run = job->run;
+    memcpy(shared_page->private_data, job->private_data, job->campaign->private_data_bytes);
+    shared_page->has_run = true;
 }
 
-static _Noreturn void work(const struct worker *self, struct job *job, pid_t parent) {
+static _Noreturn void worker_main(const struct worker *self, struct job *job, pid_t parent) {
 #ifdef __linux__
     (void)prctl(PR_SET_PDEATHSIG, (long)SIGKILL, 0L, 0L, 0L);
 #endif
@@ -83,21 +83,21 @@ static _Noreturn void work(const struct worker *self, struct job *job, pid_t par
 
     (void)setsid(); /* Ctrl-C goes to the parent alone, which then stops us */
 
-    own_page = self->page;
-    waiting_hand_over(show_wait);
-    core_meter_expect_neighbours();
+    shared_page = self->page;
+    waiting_redirect(show_wait);
+    cpu_meter_expect_neighbours();
 
     /* If this fails, it fails again for the job, which tells why. */
     struct err_info info;
     launcher_disown(&programs_launcher);
     if (programs_open(&info) == ERR_NONE)
-        own_page->guard = programs_launcher.guard;
+        shared_page->guard = programs_launcher.guard;
 
-    play(job);
+    execute_job(job);
 
     programs_close();
-    own_page->guard = 0;
-    _exit(EXIT_HOLDS);
+    shared_page->guard = 0;
+    _exit(EXIT_PASS);
 }
 
 /* ---- in the parent ---- */
@@ -115,7 +115,7 @@ static FILE *open_memory_file(void) {
 }
 
 enum err worker_start(struct worker *self, struct job *job, struct err_info *info) {
-    self->page_bytes = sizeof *self->page + job->campaign->own_bytes;
+    self->page_bytes = sizeof *self->page + job->campaign->private_data_bytes;
     self->page = sys_shared_memory(self->page_bytes);
     if (self->page == NULL)
         return err_describe(info, ERR_NO_MEMORY, "there is no memory for another run");
@@ -130,21 +130,21 @@ enum err worker_start(struct worker *self, struct job *job, struct err_info *inf
 
     /* The worker would write what is buffered a second time. */
     (void)fflush(stdout);
-    const pid_t parent = getpid(), process = fork();
-    if (process < 0)
+    const pid_t parent = getpid(), pid = fork();
+    if (pid < 0)
         return err_describe(info, ERR_NO_THREAD, "cannot start a process: %s", strerror(errno));
-    if (process == 0)
-        work(self, job, parent);
+    if (pid == 0)
+        worker_main(self, job, parent);
 
-    self->process = process;
+    self->pid = pid;
     return ERR_NONE;
 }
 
 void worker_stop(struct worker *self) {
-    if (self->process == 0 || self->kill_us != 0)
+    if (self->pid == 0 || self->kill_us != 0)
         return;
 
-    (void)kill(self->process, SIGTERM);
+    (void)kill(self->pid, SIGTERM);
     self->kill_us = clock_now_us() + STOP_US;
 }
 
@@ -158,7 +158,7 @@ static char *read_text(FILE *file) {
     if (text != NULL)
         (void)!pread(fileno(file), text, (size_t)status.st_size, 0);
     else
-        output_lacks_memory();
+        output_record_out_of_memory();
     return text;
 }
 
@@ -179,13 +179,13 @@ static bool must_wait_for(const struct worker *self, pid_t pid, int *status) {
 }
 
 bool worker_has_ended(struct worker *self) {
-    if (self->process != 0 && self->kill_us != 0 && clock_now_us() >= self->kill_us)
-        (void)kill(self->process, SIGKILL);
-    if (must_wait_for(self, self->process, &self->status))
+    if (self->pid != 0 && self->kill_us != 0 && clock_now_us() >= self->kill_us)
+        (void)kill(self->pid, SIGKILL);
+    if (must_wait_for(self, self->pid, &self->status))
         return false;
 
     /* The guard of a worker that has died is now our child, and cleans up. */
-    self->process = 0;
+    self->pid = 0;
     if (self->kill_us == 0)
         self->kill_us = clock_now_us();
     if (must_wait_for(self, self->page->guard, NULL))
@@ -219,7 +219,7 @@ bool worker_describe_wait(const struct worker *self, struct text *out) {
     return self->page->is_urgent;
 }
 
-void worker_describe_death(const struct worker *self, struct text *out) {
+void worker_describe_exit(const struct worker *self, struct text *out) {
     if (!WIFSIGNALED(self->status))
         text_addf(out, "its process ended with exit code %d", WEXITSTATUS(self->status));
     else if (WTERMSIG(self->status) == SIGKILL)
@@ -232,11 +232,11 @@ void worker_deliver(struct worker *self, struct job *job) {
     job->output = self->text[WORKER_OUTPUT];
     job->errors = self->text[WORKER_ERRORS];
     self->text[WORKER_OUTPUT] = self->text[WORKER_ERRORS] = NULL;
-    if (self->page == NULL || !self->page->has_played)
+    if (self->page == NULL || !self->page->has_run)
         return;
 
     job->has_result = true;
     job->run = self->page->run;
-    memcpy(job->own, self->page->own, job->campaign->own_bytes);
+    memcpy(job->private_data, self->page->private_data, job->campaign->private_data_bytes);
     self->page->run.scratch = (struct scratch){ 0 };
 }

@@ -14,7 +14,7 @@ enum worker_file { WORKER_OUTPUT, WORKER_ERRORS, WORKER_FILES };
 
 /* It begins as zeroes. */
 struct worker {
-    pid_t process;   /* 0: it does not run */
+    pid_t pid;       /* 0: it does not run */
     int status;      /* of waitpid(), once it has ended */
     int64_t kill_us; /* when it is killed after worker_stop(), or ended by itself; else 0 */
     struct worker_page *page; /* owned: the memory that it shares with us */
@@ -41,6 +41,6 @@ bool worker_describe_wait(const struct worker *self, struct text *out);
 /* The rest is for one that does not run. */
 
 /* Says how one without a result has ended. */
-void worker_describe_death(const struct worker *self, struct text *out);
+void worker_describe_exit(const struct worker *self, struct text *out);
 /* Gives the job what it has printed, and the run if it has played that. */
 void worker_deliver(struct worker *self, struct job *job);

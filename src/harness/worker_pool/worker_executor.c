@@ -101,7 +101,7 @@ static void describe_job(const struct pool_entry *entry, struct text *out) {
     (void)worker_describe_wait(&entry->worker, &wait);
 
     text_addf(out, "%s", entry->job->run.name);
-    text_add_blanks(out, NAME_COLUMNS - text_columns(entry->job->run.name));
+    text_add_spaces(out, NAME_COLUMNS - text_columns(entry->job->run.name));
     text_addf(out, " %3lld s  %s", (long long)((clock_now_us() - entry->started_us) / US_PER_S),
               phase != NULL ? phase : "starting");
     if (wait.length > 0)
@@ -140,7 +140,7 @@ static bool can_start(const struct cluster_pool *self, const struct job *job) {
         return false;
     if (self->jobs > 0)
         return count_workers(self) < self->jobs;
-    return count_workers(self) == 0 || machine_fits(&self->machine, total);
+    return count_workers(self) == 0 || machine_has_capacity(&self->machine, total);
 }
 
 /* If the system refuses another worker, the job waits for those that are running. */
@@ -176,8 +176,7 @@ static void check_resources(struct cluster_pool *self) {
         self->err = err_describe(&self->info, ERR_WRITE,
                                  "the disk of %.*s is too full %s; TMPDIR can name another folder",
                                  (int)(strrchr(folder, '/') - folder), folder, amount);
-    else if (now.free_memory_bytes < MEMORY_FLOOR_BYTES ||
-             now.memory_kills > self->machine.memory_kills)
+    else if (now.free_memory_bytes < MEMORY_FLOOR_BYTES || now.oom_kills > self->machine.oom_kills)
         self->err =
             err_describe(&self->info, ERR_NO_MEMORY, "there is too little memory %s", amount);
 
@@ -189,17 +188,17 @@ static void check_resources(struct cluster_pool *self) {
 static void set_error(const struct cluster_pool *self, const struct pool_entry *entry) {
     struct job *job = entry->job;
     job->has_result = true;
-    job->is_last = self->err != ERR_NONE;
+    job->is_fatal = self->err != ERR_NONE;
 
-    struct err_info why;
-    struct text words = text_in(why.text, sizeof why.text);
-    text_addf(&words, "the run was not %s: ", is_queued(entry) ? "started" : "finished");
-    if (job->is_last)
-        text_add(&words, self->info.text);
+    struct err_info error_info;
+    struct text message = text_init(error_info.text, sizeof error_info.text);
+    text_addf(&message, "the run was not %s: ", is_queued(entry) ? "started" : "finished");
+    if (job->is_fatal)
+        text_add(&message, self->info.text);
     else
-        worker_describe_death(&entry->worker, &words);
+        worker_describe_exit(&entry->worker, &message);
 
-    run_result_of_error(job->is_last ? self->err : ERR_NO_THREAD, &why, &job->run.result);
+    run_result_from_error(job->is_fatal ? self->err : ERR_NO_THREAD, &error_info, &job->run.result);
 }
 
 /* Frees an entry without a live worker.  Returns its job, or NULL if that was cancelled. */
@@ -294,7 +293,7 @@ static enum err add(void *pool, struct job *job, struct err_info *info) {
 }
 
 static bool has_capacity(void *pool, const struct campaign *campaign, int jobs) {
-    return jobs < JOBS_AHEAD_MAX && (!campaign->plans_late || first_queued(pool) == NULL);
+    return jobs < JOBS_AHEAD_MAX && (!campaign->plans_lazily || first_queued(pool) == NULL);
 }
 
 static void cancel(void *pool, struct job *job) {

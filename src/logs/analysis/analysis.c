@@ -13,8 +13,8 @@
 #include "logs/analysis/problems.h"
 #include "logs/analysis/writers.h"
 
-static enum err outcome(const struct analysis *self, struct err_info *info) {
-    if (self->lacks_memory)
+static enum err check_errors(const struct analysis *self, struct err_info *info) {
+    if (self->out_of_memory)
         return ERR_NO_MEMORY;
     if (self->has_too_many_nodes)
         return err_describe(info, ERR_USAGE,
@@ -24,29 +24,29 @@ static enum err outcome(const struct analysis *self, struct err_info *info) {
     return ERR_NONE;
 }
 
-static enum err take_steps(struct analysis *self, const struct analysis_options *options,
-                           struct err_info *info) {
+static enum err run_steps(struct analysis *self, const struct analysis_options *options,
+                          struct err_info *info) {
     enum err err = system_choose(self, options->system, info);
     if (err != ERR_NONE)
         return err;
 
     writers_find(self);
-    err = outcome(self, info);
+    err = check_errors(self, info);
     if (err != ERR_NONE)
         return err;
 
     nodes_find(self);
     clocks_merge(self);
-    err = outcome(self, info);
+    err = check_errors(self, info);
     if (err == ERR_NONE)
         err = groups_choose(self, options->group, info);
     if (err != ERR_NONE)
         return err;
 
-    leads_find(self);
+    leadership_find(self);
     changes_find(self);
     problems_find(self);
-    return outcome(self, info);
+    return check_errors(self, info);
 }
 
 enum err analysis_new(struct analysis **out, const struct facts *facts,
@@ -57,7 +57,7 @@ enum err analysis_new(struct analysis **out, const struct facts *facts,
 
     (*out)->facts = facts;
     (*out)->group = "";
-    return take_steps(*out, options, info);
+    return run_steps(*out, options, info);
 }
 
 void analysis_free(struct analysis *self) {

@@ -3,5 +3,5 @@
 
 #include "logs/analysis/findings.h"
 
-/* Lists the changes in the chosen election.  Call it after leads_find(). */
+/* Lists the changes in the chosen election.  Call it after leadership_find(). */
 void changes_find(struct analysis *analysis);

@@ -8,55 +8,57 @@
 #include "logs/read/list.h"
 
 /* A message may leave this long before the line about it is stamped. */
-#define LOGGED_LATE_US (100 * US_PER_MS)
+#define LOGGING_DELAY_US (100 * US_PER_MS)
 /* No two clocks differ by more, even in different time zones. */
 #define OFFSET_MAX_US (26 * HOUR_US)
 
 enum {
-    SENDINGS_MAX = 256,      /* with one name and term, among which that of an arrival is sought */
-    DOUBTS_PER_INTERVAL = 4, /* an interval is given if it is so many times longer than its doubt */
+    SENDS_MAX = 256, /* with one name and term, among which that of an arrival is sought */
+    INTERVAL_UNCERTAINTY_RATIO =
+        4, /* an interval is given if it is so many times longer than its doubt */
 };
 
 /* The sending or the arrival of a message. */
-struct message_end {
+struct message_event {
     const struct log_entry *entry;
     const char *name;
-    bool arrives;
+    bool is_receive;
 };
 
 /* The receiver's clock is at most this far ahead of the sender's.  Without `sent`, there is none.
  */
 struct bound {
     const struct log_entry *sent, *received;
-    int64_t most_us;
+    int64_t max_us;
 };
 
 struct aligner {
     struct analysis *analysis;
-    LIST(struct message_end) ends;
+    LIST(struct message_event) events;
     struct bound bounds[LOG_CLOCKS_MAX][LOG_CLOCKS_MAX]; /* by sender and receiver */
-    bool is_placed[LOG_CLOCKS_MAX];
+    bool is_aligned[LOG_CLOCKS_MAX];
 };
 
 /* Gives each node a clock, and another wherever its stamps have run backwards. */
 static void assign_clocks(struct analysis *self) {
     const struct log_entry *previous[LOG_NODES_MAX] = { NULL };
     for (uint8_t node = 0; node < self->node_count; node++)
-        self->clocks[self->clock_count++] = (struct log_clock){ node, .within_us = TIME_NEVER };
+        self->clocks[self->clock_count++] = (struct log_clock){ node, .error_us = TIME_NEVER };
 
     LIST_EACH (struct log_entry, entry, &self->entries) {
-        if (entry->node == NOBODY)
+        if (entry->node == LOG_NODE_NONE)
             continue;
 
         const struct log_entry *before = previous[entry->node];
         const bool continues = before != NULL && before->log == entry->log;
         previous[entry->node] = entry;
         entry->clock = continues ? before->clock : entry->node;
-        if (!continues || before->fact->steps_back == entry->fact->steps_back)
+        if (!continues || before->fact->backward_jumps == entry->fact->backward_jumps)
             continue;
 
         struct log_clock *clock = &self->clocks[entry->clock];
-        clock->doubt_us = time_max(clock->doubt_us, log_step_us(&entry->log->largest_step));
+        clock->uncertainty_us =
+            time_max(clock->uncertainty_us, time_jump_us(&entry->log->largest_jump));
         if (self->clock_count < LOG_CLOCKS_MAX) {
             entry->clock = self->clock_count++;
             self->clocks[entry->clock] = *clock;
@@ -67,17 +69,17 @@ static void assign_clocks(struct analysis *self) {
 /* ---- messages -------------------------------------------------------------------------------- */
 
 /* Returns false if memory runs out. */
-static bool list_ends(struct aligner *self) {
+static bool collect_message_events(struct aligner *self) {
     LIST_EACH (const struct log_entry, entry, &self->analysis->entries) {
         const struct log_rule *rule = entry->fact->rule;
-        if (!entry->fact->has_time || entry->node == NOBODY ||
+        if (!entry->fact->has_time || entry->node == LOG_NODE_NONE ||
             self->analysis->nodes[entry->node].is_mixed)
             continue;
 
-        const struct message_end sending = { entry, rule->sends, .arrives = false };
-        const struct message_end arrival = { entry, rule->receives, .arrives = true };
-        if ((sending.name[0] != '\0' && !list_add(&self->ends, sending)) ||
-            (arrival.name[0] != '\0' && !list_add(&self->ends, arrival)))
+        const struct message_event send_event = { entry, rule->sends, .is_receive = false };
+        const struct message_event arrival = { entry, rule->receives, .is_receive = true };
+        if ((send_event.name[0] != '\0' && !list_add(&self->events, send_event)) ||
+            (arrival.name[0] != '\0' && !list_add(&self->events, arrival)))
             return false;
     }
 
@@ -85,7 +87,7 @@ static bool list_ends(struct aligner *self) {
 }
 
 /* Two ends can be of one message if this returns 0. */
-static int compare_topic(const struct message_end *a, const struct message_end *b) {
+static int compare_topic(const struct message_event *a, const struct message_event *b) {
     int order = compare(a->entry->term, b->entry->term);
     if (order == 0)
         order = strcmp(a->name, b->name);
@@ -96,24 +98,24 @@ static int compare_topic(const struct message_end *a, const struct message_end *
 
 /* Within a topic the sendings come first, in the order of their logs. */
 static int by_topic(const void *left, const void *right) {
-    const struct message_end *a = left, *b = right;
+    const struct message_event *a = left, *b = right;
     int order = compare_topic(a, b);
     if (order == 0)
-        order = compare(a->arrives, b->arrives);
+        order = compare(a->is_receive, b->is_receive);
     return order != 0 ? order : compare(a->entry - b->entry, 0);
 }
 
 /* Returns the first sending of its topic that fits an arrival, or NULL.  If the arrival names no
  * sender, only one node may have sent such a message. */
-static const struct log_entry *find_sending(const struct message_end *topic,
-                                            const struct log_entry *arrival) {
+static const struct log_entry *find_send(const struct message_event *topic,
+                                         const struct log_entry *arrival) {
     const bool names_sender = arrival->fact->names.who[0] != '\0';
     const struct log_entry *found = NULL;
-    for (int i = 0; i < SENDINGS_MAX && !topic[i].arrives; i++) {
+    for (int i = 0; i < SENDS_MAX && !topic[i].is_receive; i++) {
         const struct log_entry *sent = topic[i].entry;
-        const bool is_for_all = sent->fact->names.who[0] == '\0' || sent->who == sent->node;
-        if ((!is_for_all && sent->who != arrival->node) ||
-            (names_sender && sent->node != arrival->who))
+        const bool is_for_all = sent->fact->names.who[0] == '\0' || sent->peer == sent->node;
+        if ((!is_for_all && sent->peer != arrival->node) ||
+            (names_sender && sent->node != arrival->peer))
             continue;
 
         if (found != NULL && found->node != sent->node)
@@ -126,79 +128,81 @@ static const struct log_entry *find_sending(const struct message_end *topic,
 }
 
 static void find_bounds(struct aligner *self) {
-    list_sort(&self->ends, by_topic);
+    list_sort(&self->events, by_topic);
 
-    const struct message_end *topic = self->ends.data;
-    LIST_EACH (const struct message_end, end, &self->ends) {
+    const struct message_event *topic = self->events.data;
+    LIST_EACH (const struct message_event, end, &self->events) {
         if (compare_topic(topic, end) != 0)
             topic = end;
 
         const struct log_entry *received = end->entry;
-        const struct log_entry *sent = end->arrives ? find_sending(topic, received) : NULL;
+        const struct log_entry *sent = end->is_receive ? find_send(topic, received) : NULL;
         if (sent == NULL || sent->node == received->node)
             continue;
 
-        const int64_t most_us = received->at_us + entry_grain_us(received) - sent->at_us;
+        const int64_t max_us = received->at_us + entry_resolution_us(received) - sent->at_us;
         struct bound *bound = &self->bounds[sent->clock][received->clock];
-        if (llabs(most_us) <= OFFSET_MAX_US && (bound->sent == NULL || most_us < bound->most_us))
-            *bound = (struct bound){ sent, received, most_us };
+        if (llabs(max_us) <= OFFSET_MAX_US && (bound->sent == NULL || max_us < bound->max_us))
+            *bound = (struct bound){ sent, received, max_us };
     }
 }
 
 /* ---- offsets --------------------------------------------------------------------------------- */
 
 /* How far a clock can be ahead of the common one, by its messages with the clocks placed so far. */
-struct leeway {
-    int64_t least_us, most_us;
+struct offset_range {
+    int64_t min_us, max_us;
     const struct bound *lower, *upper; /* NULL: it is open on that side */
 };
 
-static struct leeway leeway_of(const struct aligner *self, uint8_t clock) {
-    struct leeway leeway = { .least_us = -4 * OFFSET_MAX_US, .most_us = 4 * OFFSET_MAX_US };
+static struct offset_range range_of(const struct aligner *self, uint8_t clock) {
+    struct offset_range offset_range = { .min_us = -4 * OFFSET_MAX_US,
+                                         .max_us = 4 * OFFSET_MAX_US };
     for (uint8_t other = 0; other < self->analysis->clock_count; other++) {
         const struct bound *in = &self->bounds[other][clock], *out = &self->bounds[clock][other];
-        const int64_t ahead_us = self->analysis->clocks[other].ahead_us;
-        if (!self->is_placed[other])
+        const int64_t ahead_us = self->analysis->clocks[other].offset_us;
+        if (!self->is_aligned[other])
             continue;
 
-        if (in->sent != NULL && ahead_us + in->most_us < leeway.most_us) {
-            leeway.most_us = ahead_us + in->most_us;
-            leeway.upper = in;
+        if (in->sent != NULL && ahead_us + in->max_us < offset_range.max_us) {
+            offset_range.max_us = ahead_us + in->max_us;
+            offset_range.upper = in;
         }
 
-        if (out->sent != NULL && ahead_us - out->most_us > leeway.least_us) {
-            leeway.least_us = ahead_us - out->most_us;
-            leeway.lower = out;
+        if (out->sent != NULL && ahead_us - out->max_us > offset_range.min_us) {
+            offset_range.min_us = ahead_us - out->max_us;
+            offset_range.lower = out;
         }
     }
 
-    return leeway;
+    return offset_range;
 }
 
 /* Leaves the clock as it is if its messages allow that.  Else it moves it to the middle of a narrow
  * leeway, or to the nearer end of a wide one. */
-static void place(struct aligner *self, uint8_t index) {
+static void align_clock(struct aligner *self, uint8_t index) {
     struct log_clock *clocks = self->analysis->clocks, *clock = &clocks[index];
-    const struct leeway leeway = leeway_of(self, index);
-    const int64_t low_us = time_min(leeway.least_us, leeway.most_us);
-    const int64_t high_us = time_max(leeway.least_us, leeway.most_us);
-    const bool is_narrow = high_us - low_us <= ONE_EVENT_US;
-    self->is_placed[index] = true;
+    const struct offset_range offset_range = range_of(self, index);
+    const int64_t low_us = time_min(offset_range.min_us, offset_range.max_us);
+    const int64_t high_us = time_max(offset_range.min_us, offset_range.max_us);
+    const bool is_narrow = high_us - low_us <= SAME_EVENT_US;
+    self->is_aligned[index] = true;
 
-    if (low_us > LOGGED_LATE_US || high_us < -LOGGED_LATE_US)
-        clock->ahead_us = is_narrow ? (low_us + high_us) / 2 : low_us > 0 ? low_us : high_us;
+    if (low_us > LOGGING_DELAY_US || high_us < -LOGGING_DELAY_US)
+        clock->offset_us = is_narrow ? (low_us + high_us) / 2 : low_us > 0 ? low_us : high_us;
 
-    const struct bound *broken = leeway.least_us > -leeway.most_us ? leeway.lower : leeway.upper;
-    if (broken != NULL)
-        clock->evidence = (struct log_message){ *broken->sent, *broken->received };
+    const struct bound *violated =
+        offset_range.min_us > -offset_range.max_us ? offset_range.lower : offset_range.upper;
+    if (violated != NULL)
+        clock->evidence = (struct log_message){ *violated->sent, *violated->received };
 
-    clock->varies = !is_narrow && leeway.least_us > leeway.most_us;
-    if (clock->varies)
-        clock->doubt_us = time_max(clock->doubt_us, high_us - low_us);
-    if (is_narrow && leeway.lower != NULL && leeway.upper != NULL)
-        clock->within_us = time_plus(time_max(high_us - clock->ahead_us, clock->ahead_us - low_us),
-                                     time_max(clocks[leeway.lower->received->clock].within_us,
-                                              clocks[leeway.upper->sent->clock].within_us));
+    clock->is_inconsistent = !is_narrow && offset_range.min_us > offset_range.max_us;
+    if (clock->is_inconsistent)
+        clock->uncertainty_us = time_max(clock->uncertainty_us, high_us - low_us);
+    if (is_narrow && offset_range.lower != NULL && offset_range.upper != NULL)
+        clock->error_us = time_plus(time_max(high_us - clock->offset_us, clock->offset_us - low_us),
+                                    time_max(clocks[offset_range.lower->received->clock].error_us,
+                                             clocks[offset_range.upper->sent->clock].error_us));
 }
 
 /* The first clock that has exchanged messages both ways, or else the first of all. */
@@ -214,25 +218,25 @@ static uint8_t choose_common_clock(const struct aligner *self) {
 }
 
 /* Places one clock after the other, always that with the least leeway. */
-static void place_all(struct aligner *self) {
+static void align_all_clocks(struct aligner *self) {
     struct analysis *analysis = self->analysis;
     analysis->common_clock = choose_common_clock(self);
-    analysis->clocks[analysis->common_clock].within_us = 0;
-    self->is_placed[analysis->common_clock] = true;
+    analysis->clocks[analysis->common_clock].error_us = 0;
+    self->is_aligned[analysis->common_clock] = true;
 
     for (int left = analysis->clock_count - 1; left > 0; left--) {
         uint8_t next = 0;
         int64_t narrowest_us = TIME_NEVER;
         for (uint8_t clock = 0; clock < analysis->clock_count; clock++) {
-            const struct leeway leeway = leeway_of(self, clock);
-            const int64_t width_us = llabs(leeway.most_us - leeway.least_us);
-            if (!self->is_placed[clock] && width_us < narrowest_us) {
+            const struct offset_range offset_range = range_of(self, clock);
+            const int64_t width_us = llabs(offset_range.max_us - offset_range.min_us);
+            if (!self->is_aligned[clock] && width_us < narrowest_us) {
                 narrowest_us = width_us;
                 next = clock;
             }
         }
 
-        place(self, next);
+        align_clock(self, next);
     }
 }
 
@@ -250,14 +254,15 @@ static int by_order(const void *left, const void *right) {
 }
 
 static void sort_entries(struct analysis *self) {
-    const struct log_entry *previous[NOBODY + 1] = { NULL };
+    const struct log_entry *previous[LOG_NODE_NONE + 1] = { NULL };
     for (uint8_t node = 0; node < self->node_count; node++) {
-        self->nodes[node].covered.from_us -= self->clocks[node].ahead_us;
-        self->nodes[node].covered.to_us -= self->clocks[node].ahead_us;
+        self->nodes[node].time_range.from_us -= self->clocks[node].offset_us;
+        self->nodes[node].time_range.to_us -= self->clocks[node].offset_us;
     }
 
     LIST_EACH (struct log_entry, entry, &self->entries) {
-        const int64_t ahead_us = entry->clock != NOBODY ? self->clocks[entry->clock].ahead_us : 0;
+        const int64_t ahead_us =
+            entry->clock != LOG_NODE_NONE ? self->clocks[entry->clock].offset_us : 0;
         const struct log_entry *before = previous[entry->node];
         previous[entry->node] = entry;
         entry->at_us -= ahead_us;
@@ -272,28 +277,28 @@ static void sort_entries(struct analysis *self) {
 void clocks_merge(struct analysis *analysis) {
     struct aligner *self = calloc(1, sizeof *self);
     if (self == NULL) {
-        analysis->lacks_memory = true;
+        analysis->out_of_memory = true;
         return;
     }
 
     self->analysis = analysis;
     assign_clocks(analysis);
-    analysis->lacks_memory |= !list_ends(self);
+    analysis->out_of_memory |= !collect_message_events(self);
     find_bounds(self);
-    place_all(self);
-    free(self->ends.data);
+    align_all_clocks(self);
+    free(self->events.data);
     free(self);
     sort_entries(analysis);
 }
 
 /* The error of the difference of two clocks; TIME_NEVER if no messages compare them. */
 static int64_t error_between_us(const struct analysis *self, uint8_t a, uint8_t b) {
-    return a == b ? 0 : time_plus(self->clocks[a].within_us, self->clocks[b].within_us);
+    return a == b ? 0 : time_plus(self->clocks[a].error_us, self->clocks[b].error_us);
 }
 
 /* How far two clocks are known to be in doubt. */
-static int64_t doubt_between_us(const struct analysis *self, uint8_t a, uint8_t b) {
-    return a == b ? 0 : time_max(self->clocks[a].doubt_us, self->clocks[b].doubt_us);
+static int64_t uncertainty_between_us(const struct analysis *self, uint8_t a, uint8_t b) {
+    return a == b ? 0 : time_max(self->clocks[a].uncertainty_us, self->clocks[b].uncertainty_us);
 }
 
 bool clocks_are_compared(const struct analysis *analysis, uint8_t a, uint8_t b) {
@@ -303,8 +308,8 @@ bool clocks_are_compared(const struct analysis *analysis, uint8_t a, uint8_t b) 
 bool clocks_order_is_unknown(const struct analysis *analysis, uint8_t a, uint8_t b) {
     const struct log_node *one = &analysis->nodes[a], *other = &analysis->nodes[b];
     return one->has_time && other->has_time && !clocks_are_compared(analysis, a, b) &&
-           (one->covered.to_us < other->covered.from_us ||
-            other->covered.to_us < one->covered.from_us);
+           (one->time_range.to_us < other->time_range.from_us ||
+            other->time_range.to_us < one->time_range.from_us);
 }
 
 struct interval clocks_interval(const struct analysis *analysis, const struct log_entry *from,
@@ -314,14 +319,14 @@ struct interval clocks_interval(const struct analysis *analysis, const struct lo
     const bool crosses_step =
         from->node == until->node &&
         (from->clock != until->clock ||
-         (from->log == until->log && from->fact->steps_back != until->fact->steps_back));
+         (from->log == until->log && from->fact->backward_jumps != until->fact->backward_jumps));
 
     return (struct interval){
         .is_known = !crosses_step &&
-                    length_us >=
-                        DOUBTS_PER_INTERVAL * doubt_between_us(analysis, from->clock, until->clock),
+                    length_us >= INTERVAL_UNCERTAINTY_RATIO *
+                                     uncertainty_between_us(analysis, from->clock, until->clock),
         .length_us = length_us,
-        .error_us = time_max(entry_grain_us(from), entry_grain_us(until)) +
+        .error_us = time_max(entry_resolution_us(from), entry_resolution_us(until)) +
                     (error_us != TIME_NEVER ? error_us : 0),
     };
 }

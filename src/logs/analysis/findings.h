@@ -20,10 +20,10 @@
 #include "logs/read/list.h"
 #include "logs/read/rules.h"
 
-enum { LOG_NODES_MAX = 100, LOG_CLOCKS_MAX = 128, NOBODY = UINT8_MAX };
+enum { LOG_NODES_MAX = 100, LOG_CLOCKS_MAX = 128, LOG_NODE_NONE = UINT8_MAX };
 
 /* The lines that several threads or nodes write about one event lie within this time. */
-#define ONE_EVENT_US (3 * US_PER_S)
+#define SAME_EVENT_US (3 * US_PER_S)
 
 /* A fact in its context. */
 struct log_entry {
@@ -33,44 +33,44 @@ struct log_entry {
     const char *group;  /* its election, interned; "" if it belongs to all */
     int64_t at_us;      /* its stamp, on the common clock; see `has_time` of the fact */
     int64_t order_us;   /* the same, but never less than that of an earlier line of its log */
-    uint32_t means;     /* those of its rule, unless it speaks of its own writer */
+    uint32_t meanings;  /* those of its rule, unless it speaks of its own writer */
     uint32_t term;      /* or FACT_NO_TERM */
     uint8_t node;       /* its writer; NOBODY in the log of a machine, or of the lock's store */
-    uint8_t who;        /* the node that it speaks of; NOBODY unless that has a log */
+    uint8_t peer;       /* the node that it speaks of; NOBODY unless that has a log */
     uint8_t clock;      /* or NOBODY, as `node` */
     bool in_shutdown;   /* its writer has just logged that it shuts down */
-    bool ends_lead;
+    bool ends_leadership;
 };
 
 static inline bool entry_means(const struct log_entry *self, uint32_t any) {
-    return (self->means & any) != 0;
+    return (self->meanings & any) != 0;
 }
 
 /* Does the process that wrote it monitor the nodes, and never lead? */
-static inline bool entry_by_sentinel(const struct log_entry *self) {
+static inline bool entry_is_from_sentinel(const struct log_entry *self) {
     return entry_means(self, MEANS(SENTINEL));
 }
 
 /* The time that its stamp leaves open: nearly a second for a stamp of whole seconds. */
-static inline int64_t entry_grain_us(const struct log_entry *self) {
+static inline int64_t entry_resolution_us(const struct log_entry *self) {
     return self->fact->line.at.to_us - self->fact->line.at.from_us;
 }
 
 /* One line makes an entry for each rule that it matches. */
-static inline bool entry_same_line(const struct log_entry *a, const struct log_entry *b) {
+static inline bool entry_is_same_line(const struct log_entry *a, const struct log_entry *b) {
     return a->log == b->log && a->fact->position == b->fact->position;
 }
 
-static inline bool entry_is_one_event(const struct log_entry *earlier,
-                                      const struct log_entry *later) {
-    return later->order_us - earlier->order_us <= ONE_EVENT_US;
+static inline bool entry_is_same_event(const struct log_entry *earlier,
+                                       const struct log_entry *later) {
+    return later->order_us - earlier->order_us <= SAME_EVENT_US;
 }
 
 struct log_node {
     const char *name;
-    bool has_time;       /* some line of its logs has a timestamp … */
-    struct span covered; /* … and these are the earliest and the latest, on the common clock */
-    bool is_mixed;       /* its lines are those of several nodes, which no prefix names */
+    bool has_time;          /* some line of its logs has a timestamp … */
+    struct span time_range; /* … and these are the earliest and the latest, on the common clock */
+    bool is_mixed;          /* its lines are those of several nodes, which no prefix names */
     bool shares_name[LOG_NODES_MAX]; /* that node states the same id or address as its own */
 };
 
@@ -82,25 +82,27 @@ struct log_message {
 /* The clock of a node.  After stamps that run backwards it counts as another clock. */
 struct log_clock {
     uint8_t node;
-    int64_t ahead_us;  /* of the common clock; it is subtracted from the stamps */
-    int64_t within_us; /* the error of that; TIME_NEVER unless messages went both ways */
-    int64_t doubt_us;  /* by how much its stamps run backwards, or its messages disagree */
-    bool varies;       /* no single offset puts all its messages in order */
-    struct log_message evidence; /* for an offset other than 0, or for `varies` */
+    int64_t offset_us;      /* of the common clock; it is subtracted from the stamps */
+    int64_t error_us;       /* the error of that; TIME_NEVER unless messages went both ways */
+    int64_t uncertainty_us; /* by how much its stamps run backwards, or its messages disagree */
+    bool is_inconsistent;   /* no single offset puts all its messages in order */
+    struct log_message evidence; /* for an offset other than 0, or for `is_inconsistent` */
 };
 
-/* A time in which one node led.  All entries are its own, and all but `sequel` have a time. */
-struct lead {
+/* A time in which one node led.  All entries are its own, and all but `superseded_by` have a time.
+ */
+struct leadership {
     uint8_t node;
     uint32_t term;                        /* or FACT_NO_TERM */
     const struct log_entry *first, *last; /* that show it */
     bool is_ended;                        /* by `last` */
-    const struct log_entry *sequel; /* if not: its next line that is not a leader's, or NULL */
+    const struct log_entry
+        *superseded_by; /* if not: its next line that is not a leader's, or NULL */
 };
 
 /* Has its node said nothing against it?  `self` may be NULL. */
-static inline bool lead_is_open(const struct lead *self) {
-    return self != NULL && !self->is_ended && self->sequel == NULL;
+static inline bool leadership_is_ongoing(const struct leadership *self) {
+    return self != NULL && !self->is_ended && self->superseded_by == NULL;
 }
 
 /* The time from one line to another. */
@@ -112,10 +114,10 @@ struct interval {
 
 /* A time in which two nodes both say that they lead. */
 struct overlap {
-    const struct lead *earlier, *later;
+    const struct leadership *earlier, *later;
     const struct log_entry *first, *last;
     struct interval interval;
-    bool assumes_clocks; /* no messages compare the clocks of the two nodes */
+    bool assumes_clocks_agree; /* no messages compare the clocks of the two nodes */
 };
 
 /* A row of the timeline: a line, and the later lines of its process that say the same. */
@@ -151,15 +153,15 @@ struct analysis {
     uint8_t clock_count, common_clock;
 
     /* All are in order of time, but the problems of one kind follow the first of them. */
-    LIST(struct lead) leads;
+    LIST(struct leadership) leads;
     LIST(struct overlap) overlaps;
     LIST(struct change) changes;
     LIST(struct problem) problems;
 
-    bool has_too_many_nodes, lacks_memory; /* either ends the analysis after the current step */
+    bool has_too_many_nodes, out_of_memory; /* either ends the analysis after the current step */
 };
 
 /* Does the entry belong to the election that is told? */
-static inline bool analysis_tells(const struct analysis *self, const struct log_entry *entry) {
+static inline bool analysis_includes(const struct analysis *self, const struct log_entry *entry) {
     return entry->group[0] == '\0' || self->group[0] == '\0' || entry->group == self->group;
 }

@@ -28,43 +28,46 @@ static void find_shards(const struct analysis *self, uint8_t shard_of[LOG_NODES_
             continue;
 
         const struct fact_names *names = &entry->fact->names;
-        const char *key = names->key[0] != '\0' || entry->who != NOBODY ? names->key : names->who;
-        uint8_t mate = entry->who;
+        const char *key =
+            names->key[0] != '\0' || entry->peer != LOG_NODE_NONE ? names->key : names->who;
+        uint8_t shard_peer = entry->peer;
         for (uint8_t node = 0; node < self->node_count; node++) {
             if (key[0] != '\0' && node != entry->node && keys[node] == key)
-                mate = node;
+                shard_peer = node;
         }
 
         if (key[0] != '\0')
             keys[entry->node] = key;
-        if (mate == NOBODY || (has_shard[entry->node] && has_shard[mate]))
+        if (shard_peer == LOG_NODE_NONE || (has_shard[entry->node] && has_shard[shard_peer]))
             continue;
 
         if (has_shard[entry->node])
-            shard_of[mate] = shard_of[entry->node];
+            shard_of[shard_peer] = shard_of[entry->node];
         else
-            shard_of[entry->node] = shard_of[mate];
+            shard_of[entry->node] = shard_of[shard_peer];
         has_shard[entry->node] = true;
-        has_shard[mate] = true;
+        has_shard[shard_peer] = true;
     }
 }
 
-/* Gives each entry the shard that it is about.  Returns that of the node `wanted`, or `wanted`. */
-static const char *name_shards(struct analysis *self, const char *wanted) {
+/* Gives each entry the shard that it is about.  Returns that of the node `requested`, or
+ * `requested`. */
+static const char *name_shards(struct analysis *self, const char *requested) {
     uint8_t shard_of[LOG_NODES_MAX] = { 0 };
     find_shards(self, shard_of);
     LIST_EACH (struct log_entry, entry, &self->entries) {
-        if (entry->node != NOBODY)
+        if (entry->node != LOG_NODE_NONE)
             entry->group =
-                self->nodes[shard_of[entry->who != NOBODY ? entry->who : entry->node]].name;
+                self->nodes[shard_of[entry->peer != LOG_NODE_NONE ? entry->peer : entry->node]]
+                    .name;
     }
 
-    for (uint8_t node = 0; wanted != NULL && node < self->node_count; node++) {
-        if (text_equal(self->nodes[node].name, wanted))
+    for (uint8_t node = 0; requested != NULL && node < self->node_count; node++) {
+        if (text_equal(self->nodes[node].name, requested))
             return self->nodes[shard_of[node]].name;
     }
 
-    return wanted;
+    return requested;
 }
 
 static int by_name(const void *left, const void *right) {
@@ -74,7 +77,8 @@ static int by_name(const void *left, const void *right) {
 
 /* Returns false if memory runs out. */
 static bool list_groups(const struct analysis *self, group_list *groups) {
-    const uint32_t events = MEANS_LEADING | MEANS_LED | MEANS_WHO_LEADS | MEANS_NO_LEADER;
+    const uint32_t events =
+        MEANS_LEADING | MEANS_STOPPED_LEADING | MEANS_KNOWN_LEADER | MEANS_NO_LEADER;
     LIST_EACH (const struct log_entry, entry, &self->entries) {
         if (entry->group[0] != '\0' && entry_means(entry, events) &&
             !list_add(groups, (struct group){ .name = entry->group, .last = entry }))
@@ -103,7 +107,7 @@ static bool ends_without_leader(const struct group *group) {
     return entry_means(group->last, MEANS_NO_LEADER | MEANS(STEPS_DOWN));
 }
 
-static int by_weight(const void *left, const void *right) {
+static int by_priority(const void *left, const void *right) {
     const struct group *a = left, *b = right;
     if (ends_without_leader(a) != ends_without_leader(b))
         return ends_without_leader(a) ? -1 : 1;
@@ -114,11 +118,11 @@ static int by_weight(const void *left, const void *right) {
     return strcmp(a->name, b->name);
 }
 
-/* The shortest name that contains `wanted`, or NULL. */
-static const char *find_wanted(const group_list *groups, const char *wanted) {
+/* The shortest name that contains `requested`, or NULL. */
+static const char *find_requested(const group_list *groups, const char *requested) {
     const char *found = NULL;
     LIST_EACH (const struct group, group, groups) {
-        if (strstr(group->name, wanted) != NULL &&
+        if (strstr(group->name, requested) != NULL &&
             (found == NULL || strlen(group->name) < strlen(found)))
             found = group->name;
     }
@@ -126,19 +130,19 @@ static const char *find_wanted(const group_list *groups, const char *wanted) {
     return found;
 }
 
-static enum err choose(struct analysis *self, group_list *groups, const char *wanted,
+static enum err choose(struct analysis *self, group_list *groups, const char *requested,
                        struct err_info *info) {
-    if (groups->count == 0 && wanted != NULL)
+    if (groups->count == 0 && requested != NULL)
         return err_describe(info, ERR_TRACE, "--group: these logs contain only one election");
     if (groups->count == 0)
         return ERR_NONE;
 
-    list_sort(groups, by_weight);
-    const char *chosen = wanted != NULL ? find_wanted(groups, wanted) : groups->data->name;
+    list_sort(groups, by_priority);
+    const char *chosen = requested != NULL ? find_requested(groups, requested) : groups->data->name;
     if (chosen == NULL)
         return err_describe(info, ERR_TRACE,
-                            "--group: no election has `%.40s` in its name; one is %.100s", wanted,
-                            groups->data->name);
+                            "--group: no election has `%.40s` in its name; one is %.100s",
+                            requested, groups->data->name);
 
     self->group = chosen;
     LIST_EACH (const struct group, group, groups) {
@@ -149,13 +153,13 @@ static enum err choose(struct analysis *self, group_list *groups, const char *wa
     return ERR_NONE;
 }
 
-enum err groups_choose(struct analysis *analysis, const char *wanted, struct err_info *info) {
+enum err groups_choose(struct analysis *analysis, const char *requested, struct err_info *info) {
     if (analysis->system->has_shards)
-        wanted = name_shards(analysis, wanted);
+        requested = name_shards(analysis, requested);
 
     group_list groups = { 0 };
     const enum err err =
-        list_groups(analysis, &groups) ? choose(analysis, &groups, wanted, info) : ERR_NO_MEMORY;
+        list_groups(analysis, &groups) ? choose(analysis, &groups, requested, info) : ERR_NO_MEMORY;
     free(groups.data);
     return err;
 }

@@ -3,5 +3,6 @@
 
 #include "logs/analysis/findings.h"
 
-/* Finds the leads and their overlaps, and sets `ends_lead` and `in_shutdown` of the entries. */
-void leads_find(struct analysis *analysis);
+/* Finds the leads and their overlaps, and sets `ends_leadership` and `in_shutdown` of the entries.
+ */
+void leadership_find(struct analysis *analysis);

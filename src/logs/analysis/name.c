@@ -12,7 +12,7 @@ enum name_kind name_kind_of(const char *name) {
         return NAME_ID;
     if (*skip_digits(name) == '\0')
         return NAME_NUMBER;
-    if (text_starts(name, "127.") || text_starts(name, "[::1]"))
+    if (text_starts_with(name, "127.") || text_starts_with(name, "[::1]"))
         return NAME_LOOPBACK;
 
     const struct slice host = name_host(name);
@@ -34,8 +34,8 @@ struct slice name_host(const char *name) {
 }
 
 bool name_is_specific(const char *name) {
-    return name[0] != '\0' && name[0] != ':' && name[0] != '/' && !text_starts(name, "0.0.0.0") &&
-           !text_starts(name, "[::]");
+    return name[0] != '\0' && name[0] != ':' && name[0] != '/' &&
+           !text_starts_with(name, "0.0.0.0") && !text_starts_with(name, "[::]");
 }
 
 bool name_is_variant(const char *a, const char *b) {
@@ -52,7 +52,7 @@ bool name_is_variant(const char *a, const char *b) {
     return strchr(".:", a[same]) != NULL && strchr(".:", b[same]) != NULL;
 }
 
-bool name_is_of_series(const char *a, const char *b) {
+bool name_differs_only_in_digits(const char *a, const char *b) {
     for (;; a++, b++) {
         a = skip_digits(a);
         b = skip_digits(b);

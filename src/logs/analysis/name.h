@@ -19,4 +19,4 @@ bool name_is_specific(const char *name);
 bool name_is_variant(const char *a, const char *b);
 
 /* Do they differ in nothing but their digits? */
-bool name_is_of_series(const char *a, const char *b);
+bool name_differs_only_in_digits(const char *a, const char *b);

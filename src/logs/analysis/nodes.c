@@ -12,7 +12,7 @@ enum {
 };
 
 /* Where a name of a node comes from, the surest last. */
-enum alias_origin { OF_SENTINEL, OF_LABEL, OF_LINE };
+enum alias_origin { ORIGIN_SENTINEL, ORIGIN_LABEL, ORIGIN_LINE };
 
 struct alias {
     const char *name;
@@ -53,17 +53,18 @@ static bool is_shared_host(const struct resolver *self, struct slice host) {
     return count > 1;
 }
 
-enum likeness { UNLIKE, SIMILAR_HOST, SAME_HOST, SAME_LABEL, SAME_NAME };
+enum similarity { UNRELATED, SIMILAR_HOST, SAME_HOST, SAME_LABEL, SAME_NAME };
 
-static enum likeness likeness_of(const struct alias *alias, const char *name, struct slice host) {
+static enum similarity similarity_of(const struct alias *alias, const char *name,
+                                     struct slice host) {
     if (strcasecmp(alias->name, name) == 0)
-        return alias->origin == OF_LABEL ? SAME_LABEL : SAME_NAME;
-    if (alias->origin == OF_SENTINEL) /* it may run on any host */
-        return UNLIKE;
+        return alias->origin == ORIGIN_LABEL ? SAME_LABEL : SAME_NAME;
+    if (alias->origin == ORIGIN_SENTINEL) /* it may run on any host */
+        return UNRELATED;
     if (same_host(alias->host, host))
-        return alias->origin == OF_LINE ? SAME_HOST : SIMILAR_HOST;
+        return alias->origin == ORIGIN_LINE ? SAME_HOST : SIMILAR_HOST;
     return is_short_for(alias->host, host) || is_short_for(host, alias->host) ? SIMILAR_HOST
-                                                                              : UNLIKE;
+                                                                              : UNRELATED;
 }
 
 /* The node whose alias is most like the interned name.  NOBODY: it is unknown or ambiguous. */
@@ -73,20 +74,20 @@ static uint8_t find_node(struct resolver *self, const char *name) {
         return cached->node;
 
     const struct slice host = name_host(name);
-    uint8_t found = NOBODY;
-    enum likeness best = UNLIKE;
+    uint8_t found = LOG_NODE_NONE;
+    enum similarity best = UNRELATED;
     for (int i = 0; i < self->alias_count; i++) {
         const struct alias *alias = &self->aliases[i];
-        const enum likeness likeness = likeness_of(alias, name, host);
-        if (likeness == UNLIKE || likeness < best)
+        const enum similarity similarity = similarity_of(alias, name, host);
+        if (similarity == UNRELATED || similarity < best)
             continue;
 
-        found = likeness > best || found == alias->node ? alias->node : NOBODY;
-        best = likeness;
+        found = similarity > best || found == alias->node ? alias->node : LOG_NODE_NONE;
+        best = similarity;
     }
 
     if (best <= SAME_HOST && is_shared_host(self, host))
-        found = NOBODY;
+        found = LOG_NODE_NONE;
     *cached = (struct cached_name){ name, found };
     return found;
 }
@@ -96,7 +97,7 @@ static uint8_t find_node(struct resolver *self, const char *name) {
 /* Returns whether the name is new to that node. */
 static bool add_alias(struct resolver *self, const char *name, uint8_t node,
                       enum alias_origin origin) {
-    if (node == NOBODY || self->analysis->nodes[node].is_mixed || !name_is_specific(name) ||
+    if (node == LOG_NODE_NONE || self->analysis->nodes[node].is_mixed || !name_is_specific(name) ||
         self->alias_count == ALIASES_MAX)
         return false;
     for (int i = self->alias_count; i-- > 0;) {
@@ -110,8 +111,8 @@ static bool add_alias(struct resolver *self, const char *name, uint8_t node,
     return true;
 }
 
-static enum alias_origin origin_in(const struct log_entry *entry) {
-    return entry_by_sentinel(entry) ? OF_SENTINEL : OF_LINE;
+static enum alias_origin origin_of(const struct log_entry *entry) {
+    return entry_is_from_sentinel(entry) ? ORIGIN_SENTINEL : ORIGIN_LINE;
 }
 
 static void add_endpoint(struct resolver *self, const char *name) {
@@ -125,20 +126,21 @@ static void add_endpoint(struct resolver *self, const char *name) {
         self->endpoints[self->endpoint_count++] = name;
 }
 
-static void add_own_names(struct resolver *self) {
+static void add_self_reported_names(struct resolver *self) {
     const struct analysis *analysis = self->analysis;
     for (uint8_t node = 0; node < analysis->node_count; node++)
-        (void)add_alias(self, analysis->nodes[node].name, node, OF_LABEL);
+        (void)add_alias(self, analysis->nodes[node].name, node, ORIGIN_LABEL);
 
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
         const struct fact_names *names = &entry->fact->names;
         if (entry->fact->rule->system != analysis->system)
             continue;
 
-        (void)add_alias(self, entry->log->source, entry->node, OF_LABEL);
-        if (add_alias(self, names->me, entry->node, origin_in(entry)) && !entry_by_sentinel(entry))
+        (void)add_alias(self, entry->log->source, entry->node, ORIGIN_LABEL);
+        if (add_alias(self, names->me, entry->node, origin_of(entry)) &&
+            !entry_is_from_sentinel(entry))
             add_endpoint(self, names->me);
-        if (entry_means(entry, MEANS_WHO_LEADS | MEANS_LEADING | MEANS(LOST)))
+        if (entry_means(entry, MEANS_KNOWN_LEADER | MEANS_LEADING | MEANS(LOST)))
             add_endpoint(self, names->who);
     }
 }
@@ -152,11 +154,12 @@ static void join_names(struct resolver *self) {
                 continue;
 
             const struct fact_names *names = &entry->fact->names;
-            const uint8_t who = find_node(self, names->who), as = find_node(self, names->as);
-            if (who == NOBODY)
-                has_changed |= add_alias(self, names->who, as, origin_in(entry));
-            else if (as == NOBODY)
-                has_changed |= add_alias(self, names->as, who, origin_in(entry));
+            const uint8_t who_node = find_node(self, names->who),
+                          as_node = find_node(self, names->as);
+            if (who_node == LOG_NODE_NONE)
+                has_changed |= add_alias(self, names->who, as_node, origin_of(entry));
+            else if (as_node == LOG_NODE_NONE)
+                has_changed |= add_alias(self, names->as, who_node, origin_of(entry));
         }
     }
 }
@@ -165,17 +168,17 @@ static void join_names(struct resolver *self) {
 
 static void resolve_entries(struct resolver *self) {
     LIST_EACH (struct log_entry, entry, &self->analysis->entries) {
-        if (entry->node == NOBODY)
+        if (entry->node == LOG_NODE_NONE)
             continue;
 
         /* A node that follows itself leads.  One that merely repeats its name may be out of date.
          */
-        entry->who = find_node(self, entry->fact->names.who);
-        if (entry->who == entry->node && !entry_by_sentinel(entry) &&
-            entry_means(entry, MEANS_WHO_LEADS)) {
+        entry->peer = find_node(self, entry->fact->names.who);
+        if (entry->peer == entry->node && !entry_is_from_sentinel(entry) &&
+            entry_means(entry, MEANS_KNOWN_LEADER)) {
             const uint32_t both = MEANS(FOLLOWS) | MEANS(NAMES);
-            entry->means |= (entry->means & both) == both ? MEANS(LEADS) : 0;
-            entry->means &= ~MEANS_WHO_LEADS;
+            entry->meanings |= (entry->meanings & both) == both ? MEANS(LEADS) : 0;
+            entry->meanings &= ~MEANS_KNOWN_LEADER;
         }
     }
 }
@@ -184,7 +187,7 @@ static void find_shared_names(const struct resolver *self) {
     struct log_node *nodes = self->analysis->nodes;
     for (const struct alias *a = self->aliases; a < self->aliases + self->alias_count; a++) {
         for (const struct alias *b = self->aliases; b < a; b++) {
-            if (a->name == b->name && a->origin == OF_LINE && b->origin == OF_LINE &&
+            if (a->name == b->name && a->origin == ORIGIN_LINE && b->origin == ORIGIN_LINE &&
                 name_kind_of(a->name) != NAME_LOOPBACK) {
                 nodes[a->node].shares_name[b->node] = true;
                 nodes[b->node].shares_name[a->node] = true;
@@ -195,7 +198,7 @@ static void find_shared_names(const struct resolver *self) {
 
 void nodes_find(struct analysis *analysis) {
     struct resolver self = { .analysis = analysis };
-    add_own_names(&self);
+    add_self_reported_names(&self);
     join_names(&self);
     resolve_entries(&self);
     find_shared_names(&self);

@@ -3,5 +3,5 @@
 
 #include "logs/analysis/findings.h"
 
-/* Sets `who` of the entries, and `shares_name` of the nodes. */
+/* Sets `who_node` of the entries, and `shares_name` of the nodes. */
 void nodes_find(struct analysis *analysis);

@@ -13,16 +13,16 @@ static int compare_addresses(const void *a, const void *b) {
     return compare((intptr_t)a, (intptr_t)b);
 }
 
-static int compare_sentence_and_writer(const struct problem *a, const struct problem *b) {
+static int compare_description_and_writer(const struct problem *a, const struct problem *b) {
     int order = compare_addresses(rule_of(a)->cause, rule_of(b)->cause);
     if (order == 0)
-        order = compare_addresses(rule_of(a)->says, rule_of(b)->says);
+        order = compare_addresses(rule_of(a)->description, rule_of(b)->description);
     return order != 0 ? order : strcmp(a->first->writer, b->first->writer);
 }
 
 static int compare_content(const struct problem *a, const struct problem *b) {
-    const int order = compare_sentence_and_writer(a, b);
-    return order != 0 ? order : fact_compare_subjects(a->first->fact, b->first->fact);
+    const int order = compare_description_and_writer(a, b);
+    return order != 0 ? order : fact_compare_names(a->first->fact, b->first->fact);
 }
 
 static int by_content(const void *left, const void *right) {
@@ -38,11 +38,12 @@ static int by_time(const void *left, const void *right) {
 }
 
 static bool is_worse(const struct log_entry *a, const struct log_entry *b) {
-    return a->in_shutdown != b->in_shutdown ? b->in_shutdown : a->fact->long_us > b->fact->long_us;
+    return a->in_shutdown != b->in_shutdown ? b->in_shutdown
+                                            : a->fact->duration_us > b->fact->duration_us;
 }
 
 /* Joins the sorted problems of one line each that have the same content. */
-static void join_equal(struct analysis *self) {
+static void merge_equal(struct analysis *self) {
     size_t count = 0;
     LIST_EACH (const struct problem, line, &self->problems) {
         struct problem *last = count > 0 ? &self->problems.data[count - 1] : NULL;
@@ -67,10 +68,10 @@ static void drop_rare(struct analysis *self) {
     for (size_t first = 0, end = 0; first < self->problems.count; first = end) {
         uint64_t lines = 0;
         while (end < self->problems.count &&
-               compare_sentence_and_writer(&all[first], &all[end]) == 0)
+               compare_description_and_writer(&all[first], &all[end]) == 0)
             lines += all[end++].count;
 
-        const bool is_frequent = lines >= rule_of(&all[first])->least_times;
+        const bool is_frequent = lines >= rule_of(&all[first])->min_count;
         for (size_t i = first; is_frequent && i < end; i++)
             all[kept++] = all[i];
     }
@@ -93,15 +94,15 @@ static void set_first_of_kind(struct analysis *self) {
 
 void problems_find(struct analysis *analysis) {
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
-        const struct problem line = { entry, entry, entry, .count = entry->fact->times };
+        const struct problem line = { entry, entry, entry, .count = entry->fact->occurrences };
         if (entry->fact->rule->cause != NULL && !list_add(&analysis->problems, line)) {
-            analysis->lacks_memory = true;
+            analysis->out_of_memory = true;
             return;
         }
     }
 
     list_sort(&analysis->problems, by_content);
-    join_equal(analysis);
+    merge_equal(analysis);
     drop_rare(analysis);
     set_first_of_kind(analysis);
     list_sort(&analysis->problems, by_time);

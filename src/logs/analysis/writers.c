@@ -7,23 +7,23 @@
 #include "core/base/text.h"
 #include "logs/analysis/name.h"
 
-enum { OWN_NAMES_MAX = 8 };
+enum { SELF_NAMES_MAX = 8 };
 
 /* ---- names ----------------------------------------------------------------------------------- */
 
 /* What the prefixes of all lines in the file of a log say. */
 struct file_hosts {
     const char *host; /* one of them, or "" */
-    bool are_several;
+    bool has_several;
 };
 
-static struct file_hosts hosts_beside(const struct facts *facts, const struct log *log) {
+static struct file_hosts hosts_in_file(const struct facts *facts, const struct log *log) {
     struct file_hosts hosts = { .host = log->source };
     for (const struct log *other = facts->logs; other < facts->logs + facts->log_count; other++) {
         if (other->file != log->file || other->source[0] == '\0')
             continue;
 
-        hosts.are_several |= fact_names_differ(other->source, hosts.host);
+        hosts.has_several |= fact_names_differ(other->source, hosts.host);
         hosts.host = other->source;
     }
 
@@ -42,11 +42,11 @@ static bool has_one_stem(const struct facts *facts) {
 /* The host names a node if its file has several hosts, or if no name of a file tells nodes apart.
  */
 static struct log_node node_of(const struct facts *facts, const struct log *log) {
-    const struct file_hosts hosts = hosts_beside(facts, log);
+    const struct file_hosts hosts = hosts_in_file(facts, log);
     const bool is_stdin = text_equal(log->path, "stdin");
-    if (hosts.are_several && log->source[0] == '\0')
+    if (hosts.has_several && log->source[0] == '\0')
         return (struct log_node){ .name = log->stem, .is_mixed = true };
-    if (hosts.are_several)
+    if (hosts.has_several)
         return (struct log_node){ .name = log->source };
 
     const bool has_host = hosts.host[0] != '\0' && !text_equal(hosts.host, "localhost");
@@ -69,27 +69,27 @@ static uint8_t find_or_add(struct analysis *self, struct log_node node) {
     return index;
 }
 
-static void cover(struct log_node *node, const struct log *log) {
+static void extend_time_range(struct log_node *node, const struct log *log) {
     if (!log->has_time)
         return;
 
-    const struct span before = node->has_time ? node->covered : log->covered;
+    const struct span before = node->has_time ? node->time_range : log->time_range;
     node->has_time = true;
-    node->covered.from_us = time_min(before.from_us, log->covered.from_us);
-    node->covered.to_us = time_max(before.to_us, log->covered.to_us);
+    node->time_range.from_us = time_min(before.from_us, log->time_range.from_us);
+    node->time_range.to_us = time_max(before.to_us, log->time_range.to_us);
 }
 
 static void assign_nodes(struct analysis *self) {
     const struct log *log = NULL;
     uint8_t node = 0;
     LIST_EACH (struct log_entry, entry, &self->entries) {
-        if (entry->node == NOBODY)
+        if (entry->node == LOG_NODE_NONE)
             continue;
 
         if (entry->log != log) {
             log = entry->log;
             node = find_or_add(self, node_of(self->facts, log));
-            cover(&self->nodes[node], log);
+            extend_time_range(&self->nodes[node], log);
         }
 
         entry->node = node;
@@ -99,31 +99,32 @@ static void assign_nodes(struct analysis *self) {
 
 /* ---- logs of several nodes ------------------------------------------------------------------- */
 
-static const char *own_name_in(const struct log_entry *entry) {
+static const char *self_name_of(const struct log_entry *entry) {
     return entry->fact->names.me;
 }
 
 /* Can one process not have written both?  It may have another name in each election. */
-static bool contradict(const struct log_entry *a, const struct log_entry *b) {
-    const char *one = own_name_in(a), *other = own_name_in(b);
-    if (entry_by_sentinel(a) != entry_by_sentinel(b) || name_kind_of(one) != name_kind_of(other) ||
-        name_is_variant(one, other) || fact_names_differ(a->group, b->group))
+static bool have_conflicting_names(const struct log_entry *a, const struct log_entry *b) {
+    const char *one = self_name_of(a), *other = self_name_of(b);
+    if (entry_is_from_sentinel(a) != entry_is_from_sentinel(b) ||
+        name_kind_of(one) != name_kind_of(other) || name_is_variant(one, other) ||
+        fact_names_differ(a->group, b->group))
         return false;
 
     const bool both_act = !rule_only_declares(a->fact->rule) && !rule_only_declares(b->fact->rule);
-    return both_act || a->fact->rule == b->fact->rule || name_is_of_series(one, other);
+    return both_act || a->fact->rule == b->fact->rule || name_differs_only_in_digits(one, other);
 }
 
 /* Has the writer of `old` come back with a new id or address?  Then it has started in between. */
 static bool is_renamed(const struct analysis *self, const struct log_entry *old,
                        const struct log_entry *entry) {
-    const enum name_kind kind = name_kind_of(own_name_in(entry));
+    const enum name_kind kind = name_kind_of(self_name_of(entry));
     if ((kind != NAME_ID && kind != NAME_ADDRESS) || entry->at_us < old->at_us)
         return false;
 
     const struct log_entry *end = self->entries.data + self->entries.count;
     for (const struct log_entry *other = old + 1;
-         other < end && other->log == old->log && other->at_us <= entry->at_us + ONE_EVENT_US;
+         other < end && other->log == old->log && other->at_us <= entry->at_us + SAME_EVENT_US;
          other++) {
         if (entry_means(other, MEANS(START)))
             return true;
@@ -133,21 +134,21 @@ static bool is_renamed(const struct analysis *self, const struct log_entry *old,
 }
 
 /* The latest line with each name that the writer of one log has given itself. */
-struct own_names {
-    const struct log_entry *lines[OWN_NAMES_MAX];
+struct self_names {
+    const struct log_entry *lines[SELF_NAMES_MAX];
     int count;
 };
 
 /* Notes the name in a line.  Returns false if an earlier line shows another node. */
-static bool add_own_name(const struct analysis *self, struct own_names *names,
-                         const struct log_entry *entry) {
+static bool add_self_name(const struct analysis *self, struct self_names *names,
+                          const struct log_entry *entry) {
     int kept = 0;
-    for (int i = names->count == OWN_NAMES_MAX; i < names->count; i++) {
+    for (int i = names->count == SELF_NAMES_MAX; i < names->count; i++) {
         const struct log_entry *old = names->lines[i];
-        if (old->log != entry->log || own_name_in(old) == own_name_in(entry))
+        if (old->log != entry->log || self_name_of(old) == self_name_of(entry))
             continue;
 
-        if (!contradict(old, entry))
+        if (!have_conflicting_names(old, entry))
             names->lines[kept++] = old;
         else if (!is_renamed(self, old, entry))
             return false;
@@ -160,18 +161,19 @@ static bool add_own_name(const struct analysis *self, struct own_names *names,
 
 /* The lines of a mixed log get no writer, except for the name that a line itself states. */
 static void find_mixed_logs(struct analysis *self) {
-    struct own_names names = { 0 };
+    struct self_names names = { 0 };
     LIST_EACH (const struct log_entry, entry, &self->entries) {
-        if (entry->node != NOBODY && !self->nodes[entry->node].is_mixed &&
-            name_is_specific(own_name_in(entry)) && !add_own_name(self, &names, entry)) {
+        if (entry->node != LOG_NODE_NONE && !self->nodes[entry->node].is_mixed &&
+            name_is_specific(self_name_of(entry)) && !add_self_name(self, &names, entry)) {
             self->nodes[entry->node].is_mixed = true;
             names.count = 0;
         }
     }
 
     LIST_EACH (struct log_entry, entry, &self->entries) {
-        if (entry->node != NOBODY && self->nodes[entry->node].is_mixed)
-            entry->writer = name_is_specific(own_name_in(entry)) ? own_name_in(entry) : "some node";
+        if (entry->node != LOG_NODE_NONE && self->nodes[entry->node].is_mixed)
+            entry->writer =
+                name_is_specific(self_name_of(entry)) ? self_name_of(entry) : "some node";
     }
 }
 
@@ -193,7 +195,7 @@ static int by_content(const void *left, const void *right) {
 }
 
 /* Returns false if memory runs out. */
-static bool drop_copies(struct analysis *analysis) {
+static bool drop_duplicates(struct analysis *analysis) {
     const size_t count = analysis->entries.count;
     struct log_entry **sorted = malloc(count * sizeof(struct log_entry *));
     if (sorted == NULL)
@@ -206,11 +208,11 @@ static bool drop_copies(struct analysis *analysis) {
     for (size_t i = 1, first = 0; i < count; i++) {
         const struct log_entry *original = sorted[first];
         struct log_entry *entry = sorted[i];
-        if (entry->node == NOBODY || !entry->fact->has_time ||
+        if (entry->node == LOG_NODE_NONE || !entry->fact->has_time ||
             compare_content(original, entry) != 0)
             first = i;
         else if (entry->log != original->log ||
-                 entry->fact->steps_back != original->fact->steps_back)
+                 entry->fact->backward_jumps != original->fact->backward_jumps)
             entry->fact = NULL;
     }
 
@@ -226,6 +228,6 @@ static bool drop_copies(struct analysis *analysis) {
 
 void writers_find(struct analysis *analysis) {
     assign_nodes(analysis);
-    analysis->lacks_memory |= !drop_copies(analysis);
+    analysis->out_of_memory |= !drop_duplicates(analysis);
     find_mixed_logs(analysis);
 }

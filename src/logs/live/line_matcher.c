@@ -18,21 +18,21 @@
 
 enum {
     NAMES_BYTES_MAX = 1 << 16, /* the names of earlier lines are freed beyond this */
-    LEAD_IN_BYTES_MAX = 48,    /* of a message are quoted before its match */
+    CONTEXT_BYTES_MAX = 48,    /* of a message are quoted before its match */
 };
 
 /* How the rules of one file are used. */
 struct rule_use {
     const struct rule_file *file;
-    enum { USE_NOTHING, USE_PROBLEMS, USE_ALL } extent;
-    uint64_t own_lines; /* matched so far, without those that other programs write as well */
+    enum { USE_NOTHING, USE_PROBLEMS, USE_ALL } scope;
+    uint64_t unique_lines; /* matched so far, without those that other programs write as well */
 };
 
 struct line_matcher {
     struct matcher *matcher;
     struct line_buffers buffers;
     struct pool names;
-    bool knows_system;
+    bool is_system_known;
     LIST(struct rule_use) uses;
 };
 
@@ -60,19 +60,19 @@ static bool add_rules(struct line_matcher *self) {
 
 /* Uses the rules of the system, and the problems of whatever runs in it or beneath it. */
 static void select_rules(struct line_matcher *self, const char *name) {
-    LIST_EACH (struct rule_use, own, &self->uses) {
-        const struct log_system *system = &own->file->system;
-        if (name[0] == '\0' || !rules_answer_to(system, name))
+    LIST_EACH (struct rule_use, primary, &self->uses) {
+        const struct log_system *system = &primary->file->system;
+        if (name[0] == '\0' || !rules_has_name(system, name))
             continue;
 
-        self->knows_system = true;
-        own->extent = USE_ALL;
+        self->is_system_known = true;
+        primary->scope = USE_ALL;
         LIST_EACH (struct rule_use, use, &self->uses) {
             const struct log_system *other = &use->file->system;
-            if (use->extent == USE_NOTHING &&
-                (other->is_common || rules_among(other, system->relies_on) ||
-                 rules_among(other, system->borrows)))
-                use->extent = USE_PROBLEMS;
+            if (use->scope == USE_NOTHING &&
+                (other->is_common || rules_is_listed(other, system->relies_on) ||
+                 rules_is_listed(other, system->borrows)))
+                use->scope = USE_PROBLEMS;
         }
     }
 }
@@ -121,7 +121,7 @@ const char *line_matcher_advice(const struct line_matcher *self, const char *rul
 
 static enum match_class class_of(const struct log_rule *rule) {
     if (rule->cause == NULL)
-        return (rule->means & MEANS_CHANGE) != 0 ? MATCH_EVENT : MATCH_NONE;
+        return (rule->meanings & MEANS_CHANGE) != 0 ? MATCH_EVENT : MATCH_NONE;
     if (rule->means_unreachable)
         return MATCH_UNREACHABLE;
 
@@ -141,9 +141,9 @@ static struct rule_use *use_of(struct line_matcher *self, const struct log_rule 
 
 static bool applies(const struct line_matcher *self, const struct rule_use *use,
                     const struct log_rule *rule) {
-    if (!self->knows_system)
-        return use->own_lines > 0 || rule->system->is_common;
-    return use->extent == USE_ALL || (use->extent == USE_PROBLEMS && rule->cause != NULL);
+    if (!self->is_system_known)
+        return use->unique_lines > 0 || rule->system->is_common;
+    return use->scope == USE_ALL || (use->scope == USE_PROBLEMS && rule->cause != NULL);
 }
 
 static bool outranks(const struct candidate *a, const struct candidate *b) {
@@ -153,9 +153,9 @@ static bool outranks(const struct candidate *a, const struct candidate *b) {
     const bool is_problem = a->class >= MATCH_UNREACHABLE;
     if (is_problem != (b->class >= MATCH_UNREACHABLE))
         return is_problem;
-    if (a->class == MATCH_NONE || a->use->extent != b->use->extent)
-        return a->class != MATCH_NONE && a->use->extent > b->use->extent;
-    return a->use->own_lines > b->use->own_lines;
+    if (a->class == MATCH_NONE || a->use->scope != b->use->scope)
+        return a->class != MATCH_NONE && a->use->scope > b->use->scope;
+    return a->use->unique_lines > b->use->unique_lines;
 }
 
 /* Returns false if memory runs out. */
@@ -164,14 +164,14 @@ static bool find_best(struct line_matcher *self, struct slice text, struct candi
 
     for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
         struct candidate next = { .part = *part };
-        if (!matcher_fact(self->matcher, &self->names, &next.fact))
+        if (!matcher_fill_fact(self->matcher, &self->names, &next.fact))
             return false;
 
         const struct log_rule *rule = next.fact.rule;
         struct rule_use *use = use_of(self, rule);
         next.class = class_of(rule);
         next.use = use;
-        use->own_lines += next.class != MATCH_NONE && !rule->is_shared;
+        use->unique_lines += next.class != MATCH_NONE && !rule->is_shared;
         if (applies(self, use, rule) && outranks(&next, best))
             *best = next;
     }
@@ -184,8 +184,9 @@ static bool find_best(struct line_matcher *self, struct slice text, struct candi
 static uint32_t key_of(const struct candidate *match) {
     const struct log_rule *rule = match->fact.rule;
     const char *peer = match->fact.names.who;
-    struct text words = text_local(1024);
-    text_addf(&words, "%s:%d %.*s", rule->system->name, rule->line, (int)strcspn(peer, ":"), peer);
+    struct text key_text = text_local(1024);
+    text_addf(&key_text, "%s:%d %.*s", rule->system->name, rule->line, (int)strcspn(peer, ":"),
+              peer);
 
     const char *end = match->part.data + match->part.length;
     for (const char *at = match->part.data; at < end; at++) {
@@ -194,18 +195,18 @@ static uint32_t key_of(const struct candidate *match) {
         for (; at < end && is_word_char(*at); at++)
             has_digit |= is_digit(*at);
         if (!has_digit)
-            text_add_n(&words, word, (size_t)(at - word));
+            text_add_n(&key_text, word, (size_t)(at - word));
         if (at == end)
             break;
     }
 
-    return (uint32_t)hash_string(words.data) | 1;
+    return (uint32_t)hash_string(key_text.data) | 1;
 }
 
 /* Returns where to begin a quote for a match far into a message: at the last label before it, as in
  * "warning: " or "reason=", or else a few words before it. */
-static const char *find_lead_in(const char *match) {
-    const char *first = match - LEAD_IN_BYTES_MAX, *at = match;
+static const char *find_excerpt_start(const char *match) {
+    const char *first = match - CONTEXT_BYTES_MAX, *at = match;
     while (at > first && at[-1] != ':' && at[-1] != '=' && memcmp(at - 3, " - ", 3) != 0)
         at--;
 
@@ -219,19 +220,19 @@ static const char *find_lead_in(const char *match) {
 }
 
 /* Writes the message of a line, without a long preamble such as the name of a thread. */
-static void quote(const struct log_line *line, struct slice part, struct text *out) {
+static void format_excerpt(const struct log_line *line, struct slice part, struct text *out) {
     const char *from = line->text.data, *end = from + line->text.length;
-    if (line->bar != SIZE_MAX)
-        from += line->bar + 1;
+    if (line->separator_offset != SIZE_MAX)
+        from += line->separator_offset + 1;
     while (from < end && (is_blank(*from) || strchr("#*:],", *from) != NULL))
         from++;
 
-    if (part.length > 0 && part.data - from > LEAD_IN_BYTES_MAX + 2) {
-        from = find_lead_in(part.data);
+    if (part.length > 0 && part.data - from > CONTEXT_BYTES_MAX + 2) {
+        from = find_excerpt_start(part.data);
         text_add(out, "... ");
     }
 
-    const size_t space = out->bytes - out->length - sizeof "...";
+    const size_t space = out->capacity - out->length - sizeof "...";
     const char *to = (size_t)(end - from) > space ? from + space : end;
     while (to < end && to > from && text_is_continuation(*to))
         to--;
@@ -261,8 +262,8 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
     if (!find_best(self, read.text, &best))
         return false;
 
-    struct text text = text_in(out->text, sizeof out->text);
-    quote(&read, best.part, &text);
+    struct text text = text_init(out->text, sizeof out->text);
+    format_excerpt(&read, best.part, &text);
     if (best.class == MATCH_NONE)
         return true;
 
@@ -273,7 +274,7 @@ bool line_matcher_match(struct line_matcher *self, const char *line, size_t leng
     out->rules = rule->system->name;
     if (best.class >= MATCH_UNREACHABLE) {
         out->problem = rule->cause->name;
-        out->min_count = rule->least_times;
+        out->min_count = rule->min_count;
     }
 
     return true;

@@ -22,11 +22,11 @@ struct block_line {
     struct log_cause *cause; /* of the block; NULL before the first */
     const char *value;
     int number;
-    const char **wrong;
+    const char **error_at;
     struct text *message;
 };
 
-static enum err refuse(const struct block_line *self, const char *message) {
+static enum err reject(const struct block_line *self, const char *message) {
     text_add(self->message, message);
     return ERR_USAGE;
 }
@@ -34,19 +34,19 @@ static enum err refuse(const struct block_line *self, const char *message) {
 static enum err begin_block(const struct block_line *self, enum cause_kind kind) {
     struct rule_file *file = self->file;
     if (self->value[strspn(self->value, "abcdefghijklmnopqrstuvwxyz0123456789-")] != '\0')
-        return refuse(self, "expected a name such as `slow-disk`");
+        return reject(self, "expected a name such as `slow-disk`");
 
     LIST_EACH (struct log_cause *const, earlier, &file->causes) {
         if (text_equal((*earlier)->name, self->value))
-            return refuse(self, "a block above has this name");
+            return reject(self, "a block above has this name");
     }
 
     struct log_cause *cause = list_grow(&file->causes, 1) ? malloc(sizeof *cause) : NULL;
     if (cause == NULL)
         return ERR_NO_MEMORY;
 
-    *cause =
-        (struct log_cause){ self->value, kind, .line = self->number, .advice = "", .play = "" };
+    *cause = (struct log_cause){ self->value, kind, .line = self->number, .advice = "",
+                                 .repro_command = "" };
     file->causes.data[file->causes.count++] = cause;
     file->next_line = (struct log_rule){ MEANS(CAUSE), .system = &file->system, .cause = cause };
     return ERR_NONE;
@@ -54,7 +54,7 @@ static enum err begin_block(const struct block_line *self, enum cause_kind kind)
 
 /* Finds the first field of a sentence that a pattern with these `fields` cannot fill; or NULL.  The
  * writer is always known, and a missing {who} becomes "another node". */
-static const char *find_unfilled(const char *sentence, unsigned fields) {
+static const char *find_missing_field(const char *description, unsigned fields) {
     static const struct {
         const char *name;
         unsigned needs; /* any of these; 0: nothing */
@@ -69,9 +69,9 @@ static const char *find_unfilled(const char *sentence, unsigned fields) {
         { "{key}", PATTERN_HAS(KEY) },
     };
 
-    for (const char *at = strchr(sentence, '{'); at != NULL; at = strchr(at + 1, '{')) {
+    for (const char *at = strchr(description, '{'); at != NULL; at = strchr(at + 1, '{')) {
         size_t i = 0;
-        while (i < COUNT_OF(known) && !text_starts(at, known[i].name))
+        while (i < COUNT_OF(known) && !text_starts_with(at, known[i].name))
             i++;
         if (i == COUNT_OF(known) || (known[i].needs != 0 && (fields & known[i].needs) == 0))
             return at;
@@ -81,17 +81,17 @@ static const char *find_unfilled(const char *sentence, unsigned fields) {
 }
 
 static enum err read_says(const struct block_line *self) {
-    const char *unknown = find_unfilled(self->value, ~0u);
+    const char *unknown = find_missing_field(self->value, ~0u);
     if (unknown != NULL) {
-        *self->wrong = unknown;
-        return refuse(self,
+        *self->error_at = unknown;
+        return reject(self,
                       "expected {me}, {who}, {as}, {long}, {count}, {term}, {group} or {key}");
     }
 
-    self->file->next_line.says = self->value;
-    self->file->next_line.least_us = 0;
-    self->file->next_line.least_times = 0;
-    self->file->next_line.least_term = 0;
+    self->file->next_line.description = self->value;
+    self->file->next_line.min_duration_us = 0;
+    self->file->next_line.min_count = 0;
+    self->file->next_line.min_term = 0;
     self->file->next_line.means_unreachable = self->cause->means_unreachable;
     return ERR_NONE;
 }
@@ -102,11 +102,11 @@ static enum err read_least(const struct block_line *self) {
     char *unit;
     const long times = strtol(self->value, &unit, 10);
     if (text_equal(unit, " times") && times > 0 && times <= TIMES_MAX)
-        rule->least_times = (uint32_t)times;
+        rule->min_count = (uint32_t)times;
     else if (text_equal(unit, " terms") && times > 0 && times <= TIMES_MAX)
-        rule->least_term = (uint32_t)times;
-    else if (!text_parse_duration(self->value, strlen(self->value), &rule->least_us))
-        return refuse(self, "expected a duration such as `1s`, or a number such as `3 times`");
+        rule->min_term = (uint32_t)times;
+    else if (!text_parse_duration(self->value, strlen(self->value), &rule->min_duration_us))
+        return reject(self, "expected a duration such as `1s`, or a number such as `3 times`");
 
     return ERR_NONE;
 }
@@ -115,17 +115,17 @@ static enum err add_line(const struct block_line *self, bool is_shared) {
     struct log_rule rule = self->file->next_line;
     struct pattern pattern;
     size_t offset;
-    if (rule.says == NULL)
-        return refuse(self, "expected a `says` above this line");
+    if (rule.description == NULL)
+        return reject(self, "expected a `says` above this line");
     if (!pattern_read(&pattern, slice_of(self->value), &offset, self->message)) {
-        *self->wrong += offset;
+        *self->error_at += offset;
         return ERR_USAGE;
     }
 
-    const char *unfilled = find_unfilled(rule.says, pattern.fields);
-    if (unfilled != NULL) {
+    const char *missing_field = find_missing_field(rule.description, pattern.fields);
+    if (missing_field != NULL) {
         text_addf(self->message, "the `says` above needs %.*s} in this pattern",
-                  (int)strcspn(unfilled, "}"), unfilled);
+                  (int)strcspn(missing_field, "}"), missing_field);
         return ERR_USAGE;
     }
 
@@ -135,7 +135,7 @@ static enum err add_line(const struct block_line *self, bool is_shared) {
     return list_add(&self->file->rules, rule) ? ERR_NONE : ERR_NO_MEMORY;
 }
 
-static enum err read_own_line(const struct block_line *self) {
+static enum err read_unique_line(const struct block_line *self) {
     return add_line(self, false);
 }
 
@@ -155,7 +155,7 @@ static enum err read_advice(const struct block_line *self) {
     text_add_char(&both, ' ');
     text_add(&both, self->value);
     if (both.length > SENTENCE_BYTES_MAX)
-        return refuse(self, "the advice is too long");
+        return reject(self, "the advice is too long");
 
     self->cause->advice = pool_copy(&self->file->pool, slice_of(both.data));
     return self->cause->advice != NULL ? ERR_NONE : ERR_NO_MEMORY;
@@ -164,15 +164,15 @@ static enum err read_advice(const struct block_line *self) {
 /* It applies to the `says` above it, or to the whole block if there is none yet. */
 static enum err read_means(const struct block_line *self) {
     if (!text_equal(self->value, "unreachable"))
-        return refuse(self, "expected `unreachable`");
+        return reject(self, "expected `unreachable`");
 
     self->file->next_line.means_unreachable = true;
-    self->cause->means_unreachable |= self->file->next_line.says == NULL;
+    self->cause->means_unreachable |= self->file->next_line.description == NULL;
     return ERR_NONE;
 }
 
 static enum err read_play(const struct block_line *self) {
-    self->cause->play = self->value;
+    self->cause->repro_command = self->value;
     return ERR_NONE;
 }
 
@@ -180,9 +180,9 @@ static const struct keyword {
     const char *word;
     enum err (*read)(const struct block_line *self);
 } keywords[] = {
-    { "line", read_own_line }, { "says", read_says },
-    { "advice", read_advice }, { "shared-line", read_shared_line },
-    { "play", read_play },     { "least", read_least },
+    { "line", read_unique_line }, { "says", read_says },
+    { "advice", read_advice },    { "shared-line", read_shared_line },
+    { "play", read_play },        { "least", read_least },
     { "means", read_means },
 };
 
@@ -204,18 +204,18 @@ static const struct keyword *find_keyword(struct slice word) {
 /* Returns CAUSE_KIND_COUNT if the word begins no block. */
 static enum cause_kind find_kind(struct slice word) {
     enum cause_kind kind = 0;
-    while (kind < CAUSE_KIND_COUNT && !slice_is(word, cause_kind_words[kind]))
+    while (kind < CAUSE_KIND_COUNT && !slice_is(word, cause_kind_keywords[kind]))
         kind++;
     return kind;
 }
 
-bool cause_rules_owns(struct slice line) {
+bool cause_rules_is_block_line(struct slice line) {
     const struct slice word = first_word(line);
     return find_keyword(word) != NULL || find_kind(word) != CAUSE_KIND_COUNT;
 }
 
-enum err cause_rules_read(struct rule_file *file, struct slice line, int number, const char **wrong,
-                          struct text *message) {
+enum err cause_rules_read(struct rule_file *file, struct slice line, int number,
+                          const char **error_at, struct text *message) {
     const struct slice word = first_word(line);
     const struct keyword *keyword = find_keyword(word);
     const struct block_line self = {
@@ -223,20 +223,20 @@ enum err cause_rules_read(struct rule_file *file, struct slice line, int number,
         .cause = file->causes.count > 0 ? file->causes.data[file->causes.count - 1] : NULL,
         .value = skip_blanks(word.data + word.length),
         .number = number,
-        .wrong = wrong,
+        .error_at = error_at,
         .message = message,
     };
 
-    *wrong = self.value;
+    *error_at = self.value;
     if (self.value[0] == '\0')
-        return refuse(&self, "expected a text after this word");
+        return reject(&self, "expected a text after this word");
     if (strlen(self.value) > SENTENCE_BYTES_MAX)
-        return refuse(&self, "this text is too long");
+        return reject(&self, "this text is too long");
     if (keyword == NULL)
         return begin_block(&self, find_kind(word));
     if (self.cause != NULL)
         return keyword->read(&self);
 
-    *wrong = word.data;
-    return refuse(&self, "expected the beginning of a block above this line: `cause slow-disk`");
+    *error_at = word.data;
+    return reject(&self, "expected the beginning of a block above this line: `cause slow-disk`");
 }

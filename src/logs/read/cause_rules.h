@@ -16,9 +16,9 @@
 #include "logs/read/slice.h"
 
 /* Does this line begin a block, or belong to one? */
-bool cause_rules_owns(struct slice line);
+bool cause_rules_is_block_line(struct slice line);
 
 /* Reads such a line, which ends with a NUL and lives as long as `file`.  ERR_USAGE: `message` says
  * what is wrong, and *wrong points there.  ERR_NO_MEMORY. */
-enum err cause_rules_read(struct rule_file *file, struct slice line, int number, const char **wrong,
-                          struct text *message);
+enum err cause_rules_read(struct rule_file *file, struct slice line, int number,
+                          const char **error_at, struct text *message);

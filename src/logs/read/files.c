@@ -31,7 +31,7 @@
 #define TRACE_START "{\"type\":\"header\",\"v\":"
 
 /* This completes "waiting for ..." when a source is slow. */
-#define AWAITED "more of a log, or its end"
+#define WAITING_FOR "more of a log, or its end"
 
 enum { CHUNK_BYTES = 32768, MAGIC_BYTES = 6, SNIFF_BYTES = 2048, FOLDER_DEPTH_MAX = 16 };
 
@@ -43,71 +43,71 @@ enum { WINDOW_LOG2_MAX = 26, WINDOW_MIB_MAX = 1 << (WINDOW_LOG2_MAX - 20) };
 struct file_source {
     struct log_input *input;
     int fd;
-    struct slice head;   /* already read from fd by the caller */
-    struct slice unused; /* of `in` */
-    bool ended, begun;   /* fd is at its end; the input has been fed */
-    bool broken;         /* the archive is truncated or damaged */
-    char *in, *out;      /* of CHUNK_BYTES each; only an archive touches `out` */
+    struct slice head;          /* already read from fd by the caller */
+    struct slice pending;       /* of `in` */
+    bool at_eof, has_delivered; /* fd is at its end; the input has been fed */
+    bool is_damaged;            /* the archive is truncated or damaged */
+    char *in, *out;             /* of CHUNK_BYTES each; only an archive touches `out` */
 };
 
-/* Reads until `least` bytes are in self->unused or the source ends.  The bytes of self->head
+/* Reads until `min_bytes` bytes are in self->unused or the source ends.  The bytes of self->head
  * come before those of the descriptor. */
-static enum err fill(struct file_source *self, size_t least, struct err_info *info) {
+static enum err fill(struct file_source *self, size_t min_bytes, struct err_info *info) {
     struct slice *head = &self->head;
-    /* `unused` begins at the start of `in` whenever something is read: callers ask for more than
+    /* `pending` begins at the start of `in` whenever something is read: callers ask for more than
      * one byte only before any is consumed. */
-    if (self->unused.length == 0)
-        self->unused.data = self->in;
+    if (self->pending.length == 0)
+        self->pending.data = self->in;
 
-    while (self->unused.length < least && !self->ended) {
-        char *to = self->in + self->unused.length;
-        const size_t space = CHUNK_BYTES - self->unused.length;
+    while (self->pending.length < min_bytes && !self->at_eof) {
+        char *to = self->in + self->pending.length;
+        const size_t space = CHUNK_BYTES - self->pending.length;
         ssize_t got = (ssize_t)(head->length < space ? head->length : space);
 
         if (got > 0) {
             memcpy(to, head->data, (size_t)got);
             *head = (struct slice){ head->data + got, head->length - (size_t)got };
         } else {
-            got = lines_read_waiting(self->fd, to, space, AWAITED);
+            got = lines_read_waiting(self->fd, to, space, WAITING_FOR);
         }
 
         if (got < 0)
             return err_describe(info, ERR_READ, "cannot read %s: %s", self->input->path,
                                 strerror(errno));
 
-        self->unused.length += (size_t)got;
-        self->ended = got == 0;
+        self->pending.length += (size_t)got;
+        self->at_eof = got == 0;
     }
 
     return ERR_NONE;
 }
 
 /* Marks so many of the bytes that were read as consumed. */
-static void use(struct file_source *self, size_t bytes) {
-    self->unused = (struct slice){ self->unused.data + bytes, self->unused.length - bytes };
+static void consume(struct file_source *self, size_t bytes) {
+    self->pending = (struct slice){ self->pending.data + bytes, self->pending.length - bytes };
 }
 
-/* Gives the input up.  `why` follows its name in a message, and is copied. */
-static enum err refuse(struct log_input *input, const char *why, struct err_info *info) {
-    input->refusal = pool_name(&input->reader->pool, slice_of(why));
-    if (input->refusal == NULL)
+/* Gives the input up.  `reason` follows its name in a message, and is copied. */
+static enum err reject(struct log_input *input, const char *reason, struct err_info *info) {
+    input->rejection = pool_intern(&input->reader->pool, slice_of(reason));
+    if (input->rejection == NULL)
         return logs_no_memory(info);
-    return err_describe(info, ERR_TRACE, "%s %s", input->path, why);
+    return err_describe(info, ERR_TRACE, "%s %s", input->path, reason);
 }
 
-static enum err refuse_window(struct log_input *input, struct err_info *info) {
-    const char *why = text_temp("needs more than %d MiB of memory to be unpacked: "
-                                "if you trust it, unpack it first",
-                                WINDOW_MIB_MAX);
-    return refuse(input, why, info);
+static enum err reject_large_window(struct log_input *input, struct err_info *info) {
+    const char *reason = text_temp("needs more than %d MiB of memory to be unpacked: "
+                                   "if you trust it, unpack it first",
+                                   WINDOW_MIB_MAX);
+    return reject(input, reason, info);
 }
 
 /* If these first bytes are those of an archive of several files, returns the refusal; else NULL. */
-static const char *refusal_of_archive(struct slice head) {
+static const char *archive_rejection(struct slice head) {
 #define UNPACK_IT " archive: unpack it and name the folder"
     static const struct {
         size_t offset;
-        const char *magic, *refusal;
+        const char *magic, *rejection;
     } archives[] = { { 257, "ustar", "is a tar" UNPACK_IT },
                      { 0, "PK\3\4", "is a zip" UNPACK_IT },
                      { 0, "7z\xBC\xAF", "is a 7z" UNPACK_IT },
@@ -119,7 +119,7 @@ static const char *refusal_of_archive(struct slice head) {
         /* In a tar header a NUL precedes the word, which a text could have there by chance. */
         if (head.length >= offset + length && (offset == 0 || head.data[offset - 1] == '\0') &&
             memcmp(head.data + offset, archives[i].magic, length) == 0)
-            return archives[i].refusal;
+            return archives[i].rejection;
     }
 
     return NULL;
@@ -130,61 +130,62 @@ static enum err deliver(struct file_source *self, struct slice bytes, struct err
     struct log_input *input = self->input;
     if (bytes.length == 0)
         return ERR_NONE;
-    if (!self->begun) {
+    if (!self->has_delivered) {
         /* Text has few control characters, and NULs only where a block was lost. */
         const size_t length = bytes.length < SNIFF_BYTES ? bytes.length : SNIFF_BYTES;
-        size_t odd = 0;
+        size_t control_bytes = 0;
 
         for (size_t i = 0; i < length; i++) {
             const unsigned char c = (unsigned char)bytes.data[i];
             /* A run of NULs counts once.  ESC (colours) and \a to \r are normal in text. */
             if (c == '\0')
-                odd += i > 0 && bytes.data[i - 1] != '\0';
+                control_bytes += i > 0 && bytes.data[i - 1] != '\0';
             else
-                odd += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
+                control_bytes += c < ' ' && c != '\x1b' && (c < '\a' || c > '\r');
         }
 
         /* Text may have a few odd bytes: two, and one in 128. */
-        const char *refusal = refusal_of_archive(bytes);
-        if (refusal != NULL)
-            return refuse(input, refusal, info);
-        if (odd > 2 + length / 128)
-            return refuse(input, "is not a log: it is not text", info);
+        const char *rejection = archive_rejection(bytes);
+        if (rejection != NULL)
+            return reject(input, rejection, info);
+        if (control_bytes > 2 + length / 128)
+            return reject(input, "is not a log: it is not text", info);
         if (bytes.length > strlen(TRACE_START) &&
             memcmp(bytes.data, TRACE_START, strlen(TRACE_START)) == 0)
-            return refuse(input,
+            return reject(input,
                           "is a trace: unpack it if it is compressed, and name no logs beside it",
                           info);
     }
 
-    self->begun = true;
+    self->has_delivered = true;
     return log_input_feed(input, bytes.data, bytes.length, info);
 }
 
 /* Decompresses the source into its input.  A damaged archive is read as far as it goes. */
-static enum err unpack_zstd(struct file_source *self, struct err_info *info) {
+static enum err decompress_zstd(struct file_source *self, struct err_info *info) {
     ZSTD_DCtx *context = ZSTD_createDCtx();
     if (context == NULL)
         return logs_no_memory(info);
     (void)ZSTD_DCtx_setParameter(context, ZSTD_d_windowLogMax, WINDOW_LOG2_MAX);
 
     enum err err = ERR_NONE;
-    size_t wanted = 1; /* 0 at the end of a frame */
+    size_t size_hint = 1; /* 0 at the end of a frame */
     /* If the output buffer was `full` within a frame, zstd may hold more even without new input. */
-    for (bool full = false; err == ERR_NONE && (self->unused.length > 0 || (full && wanted > 0));) {
-        ZSTD_inBuffer in = { self->unused.data, self->unused.length, 0 };
+    for (bool full = false;
+         err == ERR_NONE && (self->pending.length > 0 || (full && size_hint > 0));) {
+        ZSTD_inBuffer in = { self->pending.data, self->pending.length, 0 };
         ZSTD_outBuffer out = { self->out, CHUNK_BYTES, 0 };
-        wanted = ZSTD_decompressStream(context, &out, &in);
+        size_hint = ZSTD_decompressStream(context, &out, &in);
 
-        if (ZSTD_isError(wanted)) {
-            if (ZSTD_getErrorCode(wanted) == ZSTD_error_memory_allocation)
+        if (ZSTD_isError(size_hint)) {
+            if (ZSTD_getErrorCode(size_hint) == ZSTD_error_memory_allocation)
                 err = logs_no_memory(info);
-            if (ZSTD_getErrorCode(wanted) == ZSTD_error_frameParameter_windowTooLarge)
-                err = refuse_window(self->input, info);
+            if (ZSTD_getErrorCode(size_hint) == ZSTD_error_frameParameter_windowTooLarge)
+                err = reject_large_window(self->input, info);
             break;
         }
 
-        use(self, in.pos);
+        consume(self, in.pos);
         full = out.pos == out.size;
         err = deliver(self, (struct slice){ self->out, out.pos }, info);
         if (err == ERR_NONE)
@@ -192,8 +193,8 @@ static enum err unpack_zstd(struct file_source *self, struct err_info *info) {
     }
 
     ZSTD_freeDCtx(context);
-    /* After an error code, or in the middle of a frame, `wanted` is not 0. */
-    self->broken = wanted != 0;
+    /* After an error code, or in the middle of a frame, `size_hint` is not 0. */
+    self->is_damaged = size_hint != 0;
     return err;
 }
 
@@ -229,7 +230,7 @@ static int spawn(const char *program, int socket, int errors, pid_t *out) {
 }
 
 /* The error for the current errno, after no socket could be made. */
-static enum err cannot_unpack(const char *path, struct err_info *info) {
+static enum err cannot_decompress(const char *path, struct err_info *info) {
     return err_describe(info, ERR_NO_FD, "cannot unpack %s: %s", path, strerror(errno));
 }
 
@@ -239,7 +240,7 @@ static enum err pipe_through(struct file_source *self, const char *program, int 
     const char *path = self->input->path;
     int ends[2], status = 0;
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends) != 0)
-        return cannot_unpack(path, info);
+        return cannot_decompress(path, info);
 
     pid_t child;
     const int fd = ends[0], error = spawn(program, ends[1], errors, &child);
@@ -252,7 +253,7 @@ static enum err pipe_through(struct file_source *self, const char *program, int 
             err = err_describe(info, ERR_READ, "cannot read %s: %s", path, strerror(errno));
         } else if ((wait.revents & ~POLLOUT) != 0) {
             /* There is output, or the program has closed its end or failed. */
-            const ssize_t got = lines_read_waiting(fd, self->out, CHUNK_BYTES, AWAITED);
+            const ssize_t got = lines_read_waiting(fd, self->out, CHUNK_BYTES, WAITING_FOR);
             if (got <= 0)
                 break;
             err = deliver(self, (struct slice){ self->out, (size_t)got }, info);
@@ -262,15 +263,15 @@ static enum err pipe_through(struct file_source *self, const char *program, int 
             continue;
 
         const ssize_t sent =
-            send(fd, self->unused.data, self->unused.length, MSG_DONTWAIT | MSG_NOSIGNAL);
+            send(fd, self->pending.data, self->pending.length, MSG_DONTWAIT | MSG_NOSIGNAL);
         const bool refused = sent < 0 && errno != EAGAIN && errno != EINTR;
         if (sent > 0)
-            use(self, (size_t)sent);
+            consume(self, (size_t)sent);
 
         err = fill(self, 1, info);
         /* At the end of the source, or if the program takes no more, signal the end of its input
          * and only read on. */
-        sending = !refused && self->unused.length > 0;
+        sending = !refused && self->pending.length > 0;
         if (!sending)
             (void)shutdown(fd, SHUT_WR);
     }
@@ -285,23 +286,24 @@ static enum err pipe_through(struct file_source *self, const char *program, int 
 
     while (waitpid(child, &status, 0) < 0 && errno == EINTR)
         continue;
-    self->broken = status != 0;
+    self->is_damaged = status != 0;
     return err;
 }
 
 /* Decompresses the source into its input with a program. */
-static enum err unpack_by(struct file_source *self, const char *program, struct err_info *info) {
+static enum err decompress_with(struct file_source *self, const char *program,
+                                struct err_info *info) {
     int errors[2];
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, errors) != 0)
-        return cannot_unpack(self->input->path, info);
+        return cannot_decompress(self->input->path, info);
 
     enum err err = pipe_through(self, program, errors[1], info);
 
     /* Only its words tell a window that is too large from a damaged archive. */
-    char complaint[256] = "";
-    if (err == ERR_NONE && read(errors[0], complaint, sizeof complaint - 1) > 0 &&
-        strstr(complaint, "usage limit reached") != NULL)
-        err = refuse_window(self->input, info);
+    char diagnostic[256] = "";
+    if (err == ERR_NONE && read(errors[0], diagnostic, sizeof diagnostic - 1) > 0 &&
+        strstr(diagnostic, "usage limit reached") != NULL)
+        err = reject_large_window(self->input, info);
 
     (void)close(errors[0]);
     (void)close(errors[1]);
@@ -309,25 +311,26 @@ static enum err unpack_by(struct file_source *self, const char *program, struct 
 }
 
 /* Reads the source to its end.  The first bytes tell how it is compressed. */
-static enum err unpack(struct file_source *self, struct err_info *info) {
+static enum err decompress(struct file_source *self, struct err_info *info) {
     enum err err = fill(self, MAGIC_BYTES, info);
     if (err != ERR_NONE)
         return err;
 
     char magic[MAGIC_BYTES + 1] = "";
-    memcpy(magic, self->in, self->unused.length < MAGIC_BYTES ? self->unused.length : MAGIC_BYTES);
-    if (text_starts(magic, "\x28\xB5\x2F\xFD"))
-        return unpack_zstd(self, info);
-    if (text_starts(magic, "\x1F\x8B"))
-        return unpack_by(self, "gzip", info);
-    if (text_starts(magic, "\3757zXZ"))
-        return unpack_by(self, "xz", info);
-    if (text_starts(magic, "BZh") && is_digit(magic[3]))
-        return unpack_by(self, "bzip2", info);
+    memcpy(magic, self->in,
+           self->pending.length < MAGIC_BYTES ? self->pending.length : MAGIC_BYTES);
+    if (text_starts_with(magic, "\x28\xB5\x2F\xFD"))
+        return decompress_zstd(self, info);
+    if (text_starts_with(magic, "\x1F\x8B"))
+        return decompress_with(self, "gzip", info);
+    if (text_starts_with(magic, "\3757zXZ"))
+        return decompress_with(self, "xz", info);
+    if (text_starts_with(magic, "BZh") && is_digit(magic[3]))
+        return decompress_with(self, "bzip2", info);
 
-    while (err == ERR_NONE && self->unused.length > 0) {
-        err = deliver(self, self->unused, info);
-        use(self, self->unused.length);
+    while (err == ERR_NONE && self->pending.length > 0) {
+        err = deliver(self, self->pending, info);
+        consume(self, self->pending.length);
         if (err == ERR_NONE)
             err = fill(self, 1, info);
     }
@@ -342,7 +345,7 @@ static enum err unpack(struct file_source *self, struct err_info *info) {
 
 static bool has_extension(const char *path, const char *extensions) {
     const char *dot = strrchr(path, '.');
-    return dot != NULL && slice_among(slice_of(dot + 1), extensions);
+    return dot != NULL && slice_in_list(slice_of(dot + 1), extensions);
 }
 
 enum err log_files_read_descriptor(struct log_reader *self, const char *path, int fd,
@@ -362,9 +365,9 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     if (is_file) {
         /* Some archives date their files to 1970: believe only the years 2001 to 2191.  The date
          * serves to guess the year of stamps that have none. */
-        const bool is_believable =
+        const bool is_plausible =
             file.st_mtime > INT64_C(1000000000) && file.st_mtime < INT64_C(7000000000);
-        input->written_us = is_believable ? file.st_mtime * US_PER_S : 0;
+        input->modified_us = is_plausible ? file.st_mtime * US_PER_S : 0;
         input->device = file.st_dev;
         input->inode = file.st_ino;
     }
@@ -373,7 +376,7 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
     input->needs_facts = has_extension(path, OTHER_EXTENSIONS);
     struct file_source source = { input, fd, .head = { head, head_bytes }, .in = chunks,
                                   .out = chunks + CHUNK_BYTES };
-    const enum err err = unpack(&source, info);
+    const enum err err = decompress(&source, info);
     free(chunks);
 
     if (err != ERR_NONE) {
@@ -383,14 +386,14 @@ enum err log_files_read_descriptor(struct log_reader *self, const char *path, in
         return has_failed ? logs_no_memory(info) : err;
     }
 
-    if (source.broken && !source.begun)
-        input->refusal = "is a damaged archive";
-    input->is_broken = source.broken;
+    if (source.is_damaged && !source.has_delivered)
+        input->rejection = "is a damaged archive";
+    input->is_broken = source.is_damaged;
     /* Count the damage once: in the unfinished last line (`partial`) if there is one, which
      * log_input_end() then parses as cut off; else by itself. */
-    if (source.broken && input->partial.count > 0)
-        input->partial_is_cut = true;
-    else if (source.broken)
+    if (source.is_damaged && input->partial.count > 0)
+        input->partial_is_truncated = true;
+    else if (source.is_damaged)
         input->damaged++;
 
     return log_input_end(input, info);
@@ -416,13 +419,13 @@ static enum err read_file(struct log_reader *self, const char *path, struct err_
 /* ---- folders --------------------------------------------------------------------------------- */
 
 /* Records a path that is no log, with the reason, for the report. */
-static enum err skip(struct log_reader *self, const char *path, const char *why,
+static enum err skip(struct log_reader *self, const char *path, const char *reason,
                      struct err_info *info) {
     struct log_input *input = log_input_open(self, path);
     if (input == NULL)
         return logs_no_memory(info);
-    input->refusal = why;
-    input->ended = true;
+    input->rejection = reason;
+    input->has_ended = true;
     return ERR_NONE;
 }
 
@@ -462,7 +465,7 @@ static enum err read_folder(struct log_reader *self, const char *path, int depth
 
         /* Follow links to files, but not to folders. */
         struct stat file;
-        const bool exists = !inner.cut && lstat(inner.data, &file) == 0;
+        const bool exists = !inner.truncated && lstat(inner.data, &file) == 0;
         err = ERR_USAGE;
         if (exists && S_ISDIR(file.st_mode) && depth < FOLDER_DEPTH_MAX)
             err = read_folder(self, inner.data, depth + 1, info);

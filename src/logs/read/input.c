@@ -22,9 +22,9 @@
 #include "logs/read/string_pool.h"
 #include "logs/read/timestamp.h"
 
-enum { FIRST_SAMPLES = 16 };     /* later, only lines whose number is a power of two */
-enum { ORIGINS_MAX = 256 };      /* per input; any more share one unnamed origin */
-enum { LINES_IN_ONE_MAX = 512 }; /* run together without line breaks */
+enum { FIRST_SAMPLES = 16 };      /* later, only lines whose number is a power of two */
+enum { ORIGINS_MAX = 256 };       /* per input; any more share one unnamed origin */
+enum { LINES_PER_ROW_MAX = 512 }; /* run together without line breaks */
 
 /* Logs beyond these limits are refused. */
 enum {
@@ -48,15 +48,16 @@ static bool prepare(struct log_reader *self) {
 
 static inline bool is_origin(const struct origin *origin, struct slice part, struct slice source) {
     return slice_equal(source, (struct slice){ origin->source, origin->source_length }) &&
-           slice_equal(part, (struct slice){ origin->part, origin->part_length });
+           slice_equal(part, (struct slice){ origin->file_label, origin->file_label_length });
 }
 
 /* Has the line a stamp, and no word after it? */
-static bool is_lone_stamp(const struct log_line *line) {
-    if (line->stamp_count != 1 || line->bar == SIZE_MAX || line->source.length > 0 || line->damaged)
+static bool is_lone_timestamp(const struct log_line *line) {
+    if (line->timestamp_count != 1 || line->separator_offset == SIZE_MAX ||
+        line->source.length > 0 || line->is_damaged)
         return false;
 
-    const char *at = line->text.data + line->bar;
+    const char *at = line->text.data + line->separator_offset;
     while (*at != '\0' && !is_word_char(*at))
         at++;
     return *at == '\0';
@@ -64,15 +65,15 @@ static bool is_lone_stamp(const struct log_line *line) {
 
 /* Erlang writes the timestamp of a message on the line above it.  Returns true for such a line, and
  * gives its timestamp to the next. */
-static bool take_lone_stamp(struct log_input *self, struct log_line *line) {
-    if (is_lone_stamp(line)) {
-        self->lone_stamp = line->stamps[0];
-        self->headed_line_no = self->line_no + 1;
+static bool carry_lone_timestamp(struct log_input *self, struct log_line *line) {
+    if (is_lone_timestamp(line)) {
+        self->lone_timestamp = line->timestamps[0];
+        self->lone_timestamp_line_no = self->line_no + 1;
         return true;
     }
 
-    if (line->stamp_count == 0 && self->line_no == self->headed_line_no)
-        line->stamps[line->stamp_count++] = self->lone_stamp;
+    if (line->timestamp_count == 0 && self->line_no == self->lone_timestamp_line_no)
+        line->timestamps[line->timestamp_count++] = self->lone_timestamp;
     return false;
 }
 
@@ -80,33 +81,33 @@ static bool take_lone_stamp(struct log_input *self, struct log_line *line) {
 static bool has_one_host(const struct log_input *self, const char *part) {
     size_t hosts = 0;
     LIST_EACH (const struct origin, origin, &self->origins)
-        hosts += origin->part == part && origin->source_length > 0;
+        hosts += origin->file_label == part && origin->source_length > 0;
     return hosts == 1;
 }
 
 /* Finds or adds the line's origin: which of the processes in this input wrote it.  A line without
  * stamp and host continues the previous one.  Returns NULL if memory runs out. */
 static struct origin *origin_of(struct log_input *self, const struct log_line *line) {
-    struct slice part = line->part.length > 0 ? line->part : slice_of(self->tail_file);
+    struct slice part = line->file_label.length > 0 ? line->file_label : slice_of(self->tail_file);
     struct slice source = line->source;
     const size_t count = self->origins.count;
     if (count > 0) {
-        struct origin *last = &self->origins.data[self->last];
-        const bool continues =
-            source.length == 0 && (line->stamp_count == 0 || has_one_host(self, last->part));
+        struct origin *last = &self->origins.data[self->last_origin];
+        const bool continues = source.length == 0 &&
+                               (line->timestamp_count == 0 || has_one_host(self, last->file_label));
         if (is_origin(last, part, continues ? slice_of(last->source) : source))
             return last;
 
         /* In a log without prefixes, an apparent one is a table row or a file name. */
-        if (line->stamp_count == 0 && count == 1 && last->builder.stamped &&
-            last->part_length + last->source_length == 0 && *self->tail_file == '\0')
+        if (line->timestamp_count == 0 && count == 1 && last->builder.has_timestamp &&
+            last->file_label_length + last->source_length == 0 && *self->tail_file == '\0')
             return last;
     }
 
     /* Look for it; if there is no space for another, then for the unnamed one. */
     for (int tries = count < ORIGINS_MAX ? 1 : 2; tries-- > 0;) {
-        for (self->last = 0; self->last < count; self->last++) {
-            struct origin *origin = &self->origins.data[self->last];
+        for (self->last_origin = 0; self->last_origin < count; self->last_origin++) {
+            struct origin *origin = &self->origins.data[self->last_origin];
             if (is_origin(origin, part, source))
                 return origin;
         }
@@ -118,13 +119,13 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
     }
 
     const struct origin origin = {
-        .part = pool_name(&self->reader->pool, part),
-        .source = pool_name(&self->reader->pool, source),
-        .part_length = part.length,
+        .file_label = pool_intern(&self->reader->pool, part),
+        .source = pool_intern(&self->reader->pool, source),
+        .file_label_length = part.length,
         .source_length = source.length,
-        .dates.written_us = self->written_us != 0 ? self->written_us : now_us(),
+        .dates.modified_us = self->modified_us != 0 ? self->modified_us : now_us(),
     };
-    if (origin.part == NULL || origin.source == NULL || !list_add(&self->origins, origin))
+    if (origin.file_label == NULL || origin.source == NULL || !list_add(&self->origins, origin))
         return NULL;
 
     self->reader->origin_count++;
@@ -134,12 +135,12 @@ static struct origin *origin_of(struct log_input *self, const struct log_line *l
 /* Finds the `matches` of a line.  Returns false if memory runs out. */
 static bool match_line(struct log_reader *self, const struct log_line *line) {
     self->matches.count = 0;
-    self->matched.count = 0;
+    self->matched_text.count = 0;
     matcher_begin(self->matcher, line->text);
     for (const struct slice *part; (part = matcher_next(self->matcher)) != NULL;) {
-        struct fact fact = { .times = 1 };
-        if (!matcher_fact(self->matcher, &self->pool, &fact) || !list_add(&self->matches, fact) ||
-            !list_add(&self->matched, *part))
+        struct fact fact = { .occurrences = 1 };
+        if (!matcher_fill_fact(self->matcher, &self->pool, &fact) ||
+            !list_add(&self->matches, fact) || !list_add(&self->matched_text, *part))
             return false;
     }
 
@@ -148,10 +149,10 @@ static bool match_line(struct log_reader *self, const struct log_line *line) {
 
 /* Hands the matches of a line to a builder.  If one names the writer, so do the others of its
  * system.  Returns false if memory runs out. */
-static bool keep_matches(struct log_input *self, const struct log_line *line, bool has_time,
-                         struct builder *builder) {
+static bool store_matches(struct log_input *self, const struct log_line *line, bool has_time,
+                          struct builder *builder) {
     struct log_reader *reader = self->reader;
-    const size_t kept_before = builder->facts.count;
+    const size_t count_before = builder->facts.count;
     char text[FACT_TEXT_BYTES];
     for (size_t i = 0; i < reader->matches.count; i++) {
         struct fact fact = reader->matches.data[i];
@@ -160,57 +161,58 @@ static bool keep_matches(struct log_input *self, const struct log_line *line, bo
                 fact.names.me = other->names.me;
         }
 
-        line_excerpt(line, reader->matched.data[i], text);
-        fact.line = (struct quote){ .number = self->line_no, .text = text };
+        line_excerpt(line, reader->matched_text.data[i], text);
+        fact.line = (struct log_quote){ .number = self->line_no, .text = text };
         fact.has_time = has_time;
         fact.position = (int64_t)self->lines;
         if (!builder_add_fact(builder, fact, &reader->pool))
             return false;
     }
 
-    reader->fact_count += builder->facts.count - kept_before;
+    reader->fact_count += builder->facts.count - count_before;
     return true;
 }
 
 /* Dates a parsed line, matches it against the rules, and hands it to its origin's builder.  May set
  * line->rest.  Returns false if memory runs out. */
-static bool take_line(struct log_input *self, struct log_line *line) {
+static bool process_line(struct log_input *self, struct log_line *line) {
     struct log_reader *reader = self->reader;
     /* Tail's header names the file of the lines that follow.  Neither it nor a tool's remark is
      * a line of the log, and `tail_file` is NULL only if memory ran out. */
     if (line->kind == LINE_TAIL_HEADER)
-        self->tail_file = pool_name(&reader->pool, line->part);
+        self->tail_file = pool_intern(&reader->pool, line->file_label);
     if (line->kind != LINE_MESSAGE)
         return self->tail_file != NULL;
-    if (take_lone_stamp(self, line))
+    if (carry_lone_timestamp(self, line))
         return true;
 
     struct origin *origin = origin_of(self, line);
     if (origin == NULL)
         return false;
 
-    /* This line may reveal a year or a zone; all earlier lines must then move by moved_us. */
+    /* This line may reveal a year or a zone; all earlier lines must then move by shift_us. */
     struct span at;
-    int64_t moved_us = 0;
-    const bool stamped =
-        line->stamp_count > 0 &&
-        timestamp_resolve(&origin->dates, line->stamps, line->stamp_count, &at, &moved_us);
-    if (moved_us != 0)
-        builder_shift(&origin->builder, moved_us);
+    int64_t shift_us = 0;
+    const bool has_timestamp =
+        line->timestamp_count > 0 &&
+        timestamp_resolve(&origin->dates, line->timestamps, line->timestamp_count, &at, &shift_us);
+    if (shift_us != 0)
+        builder_shift(&origin->builder, shift_us);
 
     self->lines++;
-    self->unstamped += !stamped;
-    if (stamped && self->samples.count == 0)
+    self->lines_without_time += !has_timestamp;
+    if (has_timestamp && self->samples.count == 0)
         self->first_us = at.from_us;
 
     /* Keep a few lines, by which a copy of this input is recognised. */
-    const uint64_t number = self->lines - self->unstamped;
-    if (stamped && !line->damaged && (number <= FIRST_SAMPLES || (number & (number - 1)) == 0)) {
-        const struct stamp *stamp = line->stamps;
+    const uint64_t number = self->lines - self->lines_without_time;
+    if (has_timestamp && !line->is_damaged &&
+        (number <= FIRST_SAMPLES || (number & (number - 1)) == 0)) {
+        const struct timestamp *timestamp = line->timestamps;
         /* Its stamp leaves out the year, which may be guessed differently for a copy. */
-        const struct sample sample = { pool_name(&reader->pool, line->text),
-                                       (stamp->month * 31 + stamp->day) * US_PER_DAY +
-                                           stamp->day_us };
+        const struct sample sample = { pool_intern(&reader->pool, line->text),
+                                       (timestamp->month * 31 + timestamp->day) * US_PER_DAY +
+                                           timestamp->day_us };
         if (sample.text == NULL || !list_add(&self->samples, sample))
             return false;
     }
@@ -219,26 +221,26 @@ static bool take_line(struct log_input *self, struct log_line *line) {
         return false;
 
     /* Another line may begin in the middle of this one, and a match may belong to that. */
-    const char *splice = reader->matches.count > 0 ? line_splice(line) : NULL;
+    const char *splice = reader->matches.count > 0 ? line_find_embedded(line) : NULL;
     if (splice != NULL) {
         line->rest = slice_between(splice, line->plain.data + line->plain.length);
-        line->damaged = true;
+        line->is_damaged = true;
         reader->matches.count = 0;
     }
 
-    self->damaged += line->damaged;
+    self->damaged += line->is_damaged;
     self->has_facts |= reader->matches.count > 0;
-    if (stamped)
-        builder_add_stamp(&origin->builder, at, self->line_no,
-                          line->plain.length > 0 ? line->plain : line->text);
+    if (has_timestamp)
+        builder_add_timestamp(&origin->builder, at, self->line_no,
+                              line->plain.length > 0 ? line->plain : line->text);
 
-    return keep_matches(self, line, stamped, &origin->builder);
+    return store_matches(self, line, has_timestamp, &origin->builder);
 }
 
-/* Parses a row, the text between two line breaks, which may hold several lines.  `cut`: its end is
- * missing.  After a power cut, NULs stand for lost data and separate lines.  Returns false if
- * memory runs out. */
-static bool parse_row(struct log_input *self, struct slice row, bool cut) {
+/* Parses a row, the text between two line breaks, which may hold several lines.  `is_truncated`:
+ * its end is missing.  After a power cut, NULs stand for lost data and separate lines.  Returns
+ * false if memory runs out. */
+static bool parse_row(struct log_input *self, struct slice row, bool is_truncated) {
     const char *at = row.data, *end = row.data + row.length;
     while (at < end) {
         const char *nul = self->has_nul ? memchr(at, '\0', (size_t)(end - at)) : NULL;
@@ -249,18 +251,18 @@ static bool parse_row(struct log_input *self, struct slice row, bool cut) {
             bytes.length = LOG_LINE_BYTES;
 
         /* The last word of a truncated line may be incomplete. */
-        const bool truncated = cut || too_long || nul != NULL;
+        const bool truncated = is_truncated || too_long || nul != NULL;
         const char *blank = truncated ? memrchr(bytes.data, ' ', bytes.length) : NULL;
         struct log_line line;
         line.rest =
             line_load(self->reader->buffers,
                       blank != NULL ? slice_between(bytes.data, blank) : bytes, self->has_escape);
 
-        for (int count = 1; line.rest.length > 0 && count <= LINES_IN_ONE_MAX; count++) {
+        for (int count = 1; line.rest.length > 0 && count <= LINES_PER_ROW_MAX; count++) {
             line_read(self->reader->buffers, matcher_writer_keys(self->reader->matcher), line.rest,
                       &line);
-            line.damaged |= truncated || (count == LINES_IN_ONE_MAX && line.rest.length > 0);
-            if (!take_line(self, &line))
+            line.is_damaged |= truncated || (count == LINES_PER_ROW_MAX && line.rest.length > 0);
+            if (!process_line(self, &line))
                 return false;
         }
 
@@ -275,24 +277,24 @@ static bool parse_row(struct log_input *self, struct slice row, bool cut) {
 
 struct fragment {
     struct slice text; /* what the program itself wrote */
-    bool of_stderr, is_last;
+    bool is_stderr, is_last;
 };
 
 /* Is the row in the kubelet's format, `STAMP stderr P text`?  If so, fills in `out`.  The last
  * fragment of a line has F in place of P. */
 static bool is_cri_fragment(struct slice row, struct fragment *out) {
-    enum { SECONDS_END = 19, STAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
+    enum { SECONDS_END = 19, TIMESTAMP_BYTES_MAX = 35, TAG_BYTES = 9 };
     /* The stamp is as in 2024-03-05T10:00:00, and the tag as in " stderr P". */
     if (row.length < SECONDS_END + TAG_BYTES || row.data[10] != 'T')
         return false;
 
     const char *end = row.data + row.length,
                *tag = memchr(row.data, ' ', row.length - TAG_BYTES + 1);
-    if (tag == NULL || tag - row.data > STAMP_BYTES_MAX)
+    if (tag == NULL || tag - row.data > TIMESTAMP_BYTES_MAX)
         return false;
 
-    out->of_stderr = memcmp(tag, " stderr ", 8) == 0;
-    if (!out->of_stderr && memcmp(tag, " stdout ", 8) != 0)
+    out->is_stderr = memcmp(tag, " stderr ", 8) == 0;
+    if (!out->is_stderr && memcmp(tag, " stdout ", 8) != 0)
         return false;
 
     out->is_last = tag[8] != 'P';
@@ -309,8 +311,8 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
     static const char stream[] = "\",\"stream\":\"std";
     /* A short row can only be a fragment if it completes a line that has begun.  START_BYTES is
      * the length of `{"log":"`. */
-    const bool awaited = self->split[0].bytes.count + self->split[1].bytes.count > 0;
-    if (row.length <= (awaited ? START_BYTES : SPLIT_BYTES) ||
+    const bool is_continuation = self->split[0].bytes.count + self->split[1].bytes.count > 0;
+    if (row.length <= (is_continuation ? START_BYTES : SPLIT_BYTES) ||
         memcmp(row.data, "{\"log\":\"", START_BYTES) != 0)
         return false;
 
@@ -322,38 +324,39 @@ static bool is_docker_fragment(const struct log_input *self, struct slice row,
         return false;
 
     out->text = slice_between(text, end);
-    out->of_stderr = end[sizeof stream - 1] == 'e';
+    out->is_stderr = end[sizeof stream - 1] == 'e';
     out->is_last = out->text.length < SPLIT_BYTES || memcmp(end - 2, "\\n", 2) == 0;
     return true;
 }
 
 /* Parses the fragments collected so far as one row, under the line number of the first.  Returns
  * false if memory runs out. */
-static bool take_joined(struct log_input *self, struct split_line *line, bool cut) {
+static bool process_joined(struct log_input *self, struct split_line *line, bool is_truncated) {
     if (line->bytes.count == 0)
         return true;
 
     const uint64_t line_no = self->line_no;
     self->line_no = line->line_no;
-    const bool good = parse_row(self, (struct slice){ line->bytes.data, line->bytes.count }, cut);
+    const bool ok =
+        parse_row(self, (struct slice){ line->bytes.data, line->bytes.count }, is_truncated);
     self->line_no = line_no;
     line->bytes.count = 0;
-    return good;
+    return ok;
 }
 
 /* Parses a row, or collects it if it is a fragment of a line that a container runtime has split.
  * Fragments are joined into one row, which has the prefix of the first and the suffix of the
- * last.  `cut` says that the row's end is missing.  Returns false if memory runs out. */
-static bool take_row(struct log_input *self, struct slice row, bool cut) {
+ * last.  `is_truncated` says that the row's end is missing.  Returns false if memory runs out. */
+static bool process_row(struct log_input *self, struct slice row, bool is_truncated) {
     struct fragment fragment;
     self->line_no++;
     if (!is_cri_fragment(row, &fragment) && !is_docker_fragment(self, row, &fragment))
-        return parse_row(self, row, cut);
+        return parse_row(self, row, is_truncated);
 
-    struct split_line *line = &self->split[fragment.of_stderr];
+    struct split_line *line = &self->split[fragment.is_stderr];
     const bool is_first = line->bytes.count == 0;
     if (is_first && fragment.is_last)
-        return parse_row(self, row, cut);
+        return parse_row(self, row, is_truncated);
     if (is_first)
         line->line_no = self->line_no;
 
@@ -366,20 +369,20 @@ static bool take_row(struct log_input *self, struct slice row, bool cut) {
             return false;
     }
 
-    return !fragment.is_last || take_joined(self, line, cut);
+    return !fragment.is_last || process_joined(self, line, is_truncated);
 }
 
 /* ---- bytes ----------------------------------------------------------------------------------- */
 
 /* Buffers the bytes of a row whose line break has not arrived yet, up to LOG_LINE_BYTES.  Runs
  * of NULs are collapsed.  Returns false if memory runs out. */
-static bool keep_partial(struct log_input *self, const char *at, const char *end) {
-    for (; at < end && !self->partial_is_cut; at++) {
+static bool buffer_partial(struct log_input *self, const char *at, const char *end) {
+    for (; at < end && !self->partial_is_truncated; at++) {
         const size_t count = self->partial.count;
         if (*at == '\0' && (count == 0 || self->partial.data[count - 1] == '\0'))
             continue;
         if (count == LOG_LINE_BYTES)
-            self->partial_is_cut = true;
+            self->partial_is_truncated = true;
         else if (!list_add(&self->partial, *at))
             return false;
     }
@@ -388,13 +391,13 @@ static bool keep_partial(struct log_input *self, const char *at, const char *end
 }
 
 /* Takes the buffered bytes as a row.  Returns false if memory runs out. */
-static bool take_partial(struct log_input *self) {
+static bool process_partial(struct log_input *self) {
     const struct slice row = { self->partial.count > 0 ? self->partial.data : "",
                                self->partial.count };
-    const bool cut = self->partial_is_cut;
+    const bool is_truncated = self->partial_is_truncated;
     self->partial.count = 0;
-    self->partial_is_cut = false;
-    return take_row(self, row, cut);
+    self->partial_is_truncated = false;
+    return process_row(self, row, is_truncated);
 }
 
 /* Checks what grows with the variety of the lines.  A small archive can hold any number of them. */
@@ -420,7 +423,7 @@ static enum err check_limits(const struct log_input *self, struct err_info *info
 
 enum err log_input_feed(struct log_input *self, const char *bytes, size_t length,
                         struct err_info *info) {
-    REQUIRE(!self->ended);
+    REQUIRE(!self->has_ended);
 
     if (length == 0)
         return ERR_NONE;
@@ -429,33 +432,33 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
     self->has_escape = self->has_escape || memchr(bytes, '\x1b', length) != NULL;
 
     const char *at = bytes, *end = bytes + length;
-    bool good = prepare(self->reader);
-    while (good) {
+    bool ok = prepare(self->reader);
+    while (ok) {
         const char *next = memchr(at, '\n', (size_t)(end - at));
         if (next == NULL)
             break;
 
         if (self->partial.count == 0)
-            good = take_row(self, slice_between(at, next), false);
+            ok = process_row(self, slice_between(at, next), false);
         else
-            good = keep_partial(self, at, next) && take_partial(self);
+            ok = buffer_partial(self, at, next) && process_partial(self);
         at = next + 1;
     }
 
-    return good && keep_partial(self, at, end) ? check_limits(self, info) : logs_no_memory(info);
+    return ok && buffer_partial(self, at, end) ? check_limits(self, info) : logs_no_memory(info);
 }
 
 enum err log_input_end(struct log_input *self, struct err_info *info) {
-    bool good = self->partial.count == 0 || take_partial(self);
+    bool ok = self->partial.count == 0 || process_partial(self);
     /* A split line whose last fragment never came is cut off. */
-    good = good && take_joined(self, &self->split[0], true) &&
-           take_joined(self, &self->split[1], true);
-    self->ended = true;
+    ok = ok && process_joined(self, &self->split[0], true) &&
+         process_joined(self, &self->split[1], true);
+    self->has_ended = true;
     list_free(&self->partial);
     list_free(&self->split[0].bytes);
     list_free(&self->split[1].bytes);
 
-    return good ? ERR_NONE : logs_no_memory(info);
+    return ok ? ERR_NONE : logs_no_memory(info);
 }
 
 /* ---- the input ------------------------------------------------------------------------------- */
@@ -466,7 +469,7 @@ struct log_input *log_input_open(struct log_reader *self, const char *path) {
         return NULL;
 
     input->reader = self;
-    input->path = pool_name(&self->pool, slice_of(path));
+    input->path = pool_intern(&self->pool, slice_of(path));
     input->tail_file = "";
     if (input->path != NULL && list_add(&self->inputs, input))
         return input;
@@ -477,9 +480,9 @@ struct log_input *log_input_open(struct log_reader *self, const char *path) {
 
 /* ---- one line, explained --------------------------------------------------------------------- */
 
-enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
+enum err log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out,
                            struct err_info *info) {
-    *out = (struct log_explanation){ .source = "", .text = "" };
+    *out = (struct parsed_line_info){ .source = "", .text = "" };
     if (!prepare(self))
         return logs_no_memory(info);
 
@@ -493,16 +496,17 @@ enum err log_input_explain(struct log_reader *self, const char *line, struct log
     struct log_line read;
     line_read(self->buffers, matcher_writer_keys(self->matcher), loaded, &read);
 
-    /* No earlier line tells of year or zone, and none has to move by moved_us. */
-    struct date_state dates = { .written_us = now_us() };
-    int64_t moved_us;
-    out->stamped = read.stamp_count > 0 &&
-                   timestamp_resolve(&dates, read.stamps, read.stamp_count, &out->at, &moved_us);
-    out->zoned = dates.zoned;
-    out->dated = dates.dated;
-    out->has_day = dates.has_days;
+    /* No earlier line tells of year or zone, and none has to move by shift_us. */
+    struct date_state dates = { .modified_us = now_us() };
+    int64_t shift_us;
+    out->has_timestamp =
+        read.timestamp_count > 0 &&
+        timestamp_resolve(&dates, read.timestamps, read.timestamp_count, &out->at, &shift_us);
+    out->has_zone = dates.has_zone;
+    out->has_year = dates.has_year;
+    out->has_date = dates.has_date;
     out->zone_s = dates.zone_s;
-    out->source = pool_name(&self->pool, read.source.length > 0 ? read.source : read.part);
+    out->source = pool_intern(&self->pool, read.source.length > 0 ? read.source : read.file_label);
     out->text = read.text.data;
     if (out->source == NULL)
         return logs_no_memory(info);

@@ -23,11 +23,12 @@ enum err log_input_feed(struct log_input *self, const char *bytes, size_t length
 enum err log_input_end(struct log_input *self, struct err_info *info);
 
 /* How one line is understood, for `explain --line`. */
-struct log_explanation {
-    bool stamped;      /* it has a time; else `at`, `zoned`, `dated` and `zone_s` say nothing */
-    struct span at;    /* as in `struct fact` */
-    bool zoned, dated; /* as in `struct log` */
-    bool has_day;      /* else it is a time of day alone */
+struct parsed_line_info {
+    bool has_timestamp; /* it has a time; else `at`, `has_zone`, `has_year` and `zone_s` say nothing
+                         */
+    struct span at;     /* as in `struct fact` */
+    bool has_zone, has_year; /* as in `struct log` */
+    bool has_date;           /* else it is a time of day alone */
     int32_t zone_s;
     const char *source;       /* as in `struct log` */
     const char *text;         /* what patterns are matched against; valid until the next line */
@@ -36,5 +37,5 @@ struct log_explanation {
 };
 
 /* Tells how one line would be understood, without adding it to the facts.  ERR_NO_MEMORY. */
-enum err log_input_explain(struct log_reader *self, const char *line, struct log_explanation *out,
+enum err log_input_explain(struct log_reader *self, const char *line, struct parsed_line_info *out,
                            struct err_info *info);

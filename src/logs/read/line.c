@@ -26,8 +26,8 @@
  * truncated or invalid UTF-8, and there are millions of them.  The slices point into the buffers
  * or the line. */
 struct record {
-    bool stamped;
-    struct stamp stamp;
+    bool has_timestamp;
+    struct timestamp timestamp;
     struct slice message; /* unescaped */
     struct slice pairs;   /* everything else but the time: " key=value key=value" */
     bool wraps;           /* the message is another program's line: docker's, journald's */
@@ -68,7 +68,7 @@ static inline size_t copy_plain(const char *at, char *to) {
 }
 
 /* Does an escape of the form \uXXXX begin here? */
-static bool is_code(const char *at) {
+static bool is_unicode_escape(const char *at) {
     return at[0] == '\\' && at[1] == 'u' && strspn(at + 2, "0123456789abcdefABCDEF") >= 4;
 }
 
@@ -77,7 +77,7 @@ static bool is_code(const char *at) {
 static char *unescape(struct json_line_parser *self, char *to) {
     enum { CODE_BYTES = 6 };
     const char *at = self->at;
-    if (!is_code(at)) {
+    if (!is_unicode_escape(at)) {
         /* A letter is one of b, f, n, r and t; any other character stands for itself. */
         self->at += at[1] != '\0' ? 2 : 1;
         *to = is_lower(at[1]) || at[1] == '\0' ? ' ' : at[1];
@@ -85,16 +85,17 @@ static char *unescape(struct json_line_parser *self, char *to) {
     }
 
     /* A code from D800 on begins a UTF-16 surrogate pair, whose halves are decoded together. */
-    const bool is_pair = (at[2] | 0x20) == 'd' && at[3] >= '8' && is_code(at + CODE_BYTES);
+    const bool is_pair =
+        (at[2] | 0x20) == 'd' && at[3] >= '8' && is_unicode_escape(at + CODE_BYTES);
     const size_t length = is_pair ? 2 * CODE_BYTES : CODE_BYTES;
-    /* json_string() decodes a whole JSON string, so put quotes around the escape. */
+    /* json_decode_string() decodes a whole JSON string, so put quotes around the escape. */
     char string[2 * CODE_BYTES + 3] = "\"";
     memcpy(string + 1, at, length);
     string[length + 1] = '"';
-    struct text meant = text_in(to, length + 1);
-    json_string(string, &meant);
+    struct text decoded = text_init(to, length + 1);
+    json_decode_string(string, &decoded);
     self->at += length;
-    return to + meant.length;
+    return to + decoded.length;
 }
 
 /* Consumes the JSON string whose opening quote is at self->at, and copies it unescaped to `to`.
@@ -121,7 +122,7 @@ static inline char *copy_string(struct json_line_parser *self, char *to) {
 /* ---- values ---------------------------------------------------------------------------------- */
 
 /* Consumes this character, and any blanks before it, if it is next. */
-static bool take(struct json_line_parser *self, char c) {
+static bool consume(struct json_line_parser *self, char c) {
     if (*self->at != c)
         self->at = skip_blanks(self->at);
     if (*self->at != c)
@@ -142,7 +143,7 @@ static bool read_list(struct json_line_parser *self, struct slice key, int depth
     if (key.length > sizeof name)
         key.length = sizeof name;
     memcpy(name, key.data, key.length);
-    if (take(self, ']'))
+    if (consume(self, ']'))
         return true;
 
     do {
@@ -152,9 +153,9 @@ static bool read_list(struct json_line_parser *self, struct slice key, int depth
         memcpy(self->to + 1, name, key.length);
         if (!read_value(self, (struct slice){ self->to + 1, key.length }, depth))
             return false;
-    } while (take(self, ','));
+    } while (consume(self, ','));
 
-    return take(self, ']');
+    return consume(self, ']');
 }
 
 /* Reads a JSON value and appends " key=value" to the pairs; objects and arrays are flattened.
@@ -196,16 +197,16 @@ static bool read_value(struct json_line_parser *self, struct slice key, int dept
 static bool read_message(struct json_line_parser *self) {
     char *message = self->buffers->message, *end = message;
     bool whole;
-    if (take(self, '[')) {
+    if (consume(self, '[')) {
         do {
             unsigned byte = 0;
             for (self->at = skip_blanks(self->at); is_digit(*self->at); self->at++)
                 byte = byte * 10 + (unsigned)(*self->at - '0');
             if ((char)byte != '\0')
                 *end++ = (char)byte;
-        } while (take(self, ','));
+        } while (consume(self, ','));
 
-        whole = take(self, ']');
+        whole = consume(self, ']');
     } else {
         end = copy_string(self, message);
         whole = end != NULL;
@@ -258,14 +259,14 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
         return read_message(self);
     }
 
-    const bool is_time = !out->stamped && is_time_key(key);
+    const bool is_time = !out->has_timestamp && is_time_key(key);
     const bool is_string = *self->at == '"';
     char *pair = self->to;
     if (!read_value(self, key, 1))
         return false;
     if (is_string) { /* who wrote it */
         const struct slice value = slice_between(key.data + key.length + 1, self->to);
-        if (IS(key, "_HOSTNAME") || slice_among(key, self->writer_keys))
+        if (IS(key, "_HOSTNAME") || slice_in_list(key, self->writer_keys))
             out->host = value;
         else if (IS(key, "SYSLOG_IDENTIFIER"))
             out->tag = value;
@@ -280,9 +281,10 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
      */
     *self->to = '\0';
     const char *equals = strchr(pair, '=');
-    out->stamped = equals != NULL && (timestamp_read(equals + 1, &out->stamp) != NULL ||
-                                      timestamp_read_epoch(equals + 1, &out->stamp) != NULL);
-    if (out->stamped)
+    out->has_timestamp =
+        equals != NULL && (timestamp_read(equals + 1, &out->timestamp) != NULL ||
+                           timestamp_read_epoch(equals + 1, &out->timestamp) != NULL);
+    if (out->has_timestamp)
         self->to = pair;
 
     return true;
@@ -291,21 +293,21 @@ static bool read_top_value(struct json_line_parser *self, struct slice key) {
 /* Reads the members of a JSON object, after its `{`; `depth` is 1 for the outermost.  Returns
  * false if it is truncated or malformed. */
 static bool read_members(struct json_line_parser *self, int depth) {
-    if (take(self, '}'))
+    if (consume(self, '}'))
         return true;
 
     do {
         self->at = skip_blanks(self->at);
         const char *end = *self->at == '"' ? copy_string(self, self->to + 1) : NULL;
-        if (end == NULL || !take(self, ':'))
+        if (end == NULL || !consume(self, ':'))
             return false;
 
         const struct slice key = slice_between(self->to + 1, end);
         if (!(depth == 1 ? read_top_value(self, key) : read_value(self, key, depth)))
             return false;
-    } while (take(self, ','));
+    } while (consume(self, ','));
 
-    return take(self, '}');
+    return consume(self, '}');
 }
 
 /* Parses the JSON record at `at`, a `{` in a loaded line. */
@@ -329,8 +331,8 @@ enum {
 
 /* Removes colours, a byte order mark and trailing blanks in place, hides passwords, and zeroes the
  * slack after the text. */
-static inline struct slice clean(char *at, char *end, bool may_have_colours) {
-    char *to = may_have_colours ? memchr(at, '\x1b', (size_t)(end - at)) : NULL;
+static inline struct slice sanitize(char *at, char *end, bool may_have_colors) {
+    char *to = may_have_colors ? memchr(at, '\x1b', (size_t)(end - at)) : NULL;
     if (to != NULL) {
         for (const char *from = to; from < end;) {
             if (from[0] != '\x1b' || from + 1 == end || from[1] != '[') {
@@ -350,8 +352,8 @@ static inline struct slice clean(char *at, char *end, bool may_have_colours) {
 
     while (end > at && (is_blank(end[-1]) || end[-1] == '\r' || end[-1] == '\n'))
         end--;
-    memset(end, 0, LOG_SLACK_BYTES);
-    secrets_hide(at);
+    memset(end, 0, LOG_PADDING_BYTES);
+    secrets_redact(at);
     return slice_between(memcmp(at, "\xEF\xBB\xBF", 3) == 0 ? at + 3 : at, end);
 }
 
@@ -371,12 +373,12 @@ static char *undouble_quotes(char *line, char *end) {
     return to;
 }
 
-struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colours) {
+struct slice line_load(struct line_buffers *buffers, struct slice bytes, bool may_have_colors) {
     /* Searching the copy would have to wait until it is written. */
-    const bool has_escape = may_have_colours && memchr(bytes.data, '\x1b', bytes.length) != NULL;
+    const bool has_escape = may_have_colors && memchr(bytes.data, '\x1b', bytes.length) != NULL;
     memcpy(buffers->line, bytes.data, bytes.length);
-    return clean(buffers->line, undouble_quotes(buffers->line, buffers->line + bytes.length),
-                 has_escape);
+    return sanitize(buffers->line, undouble_quotes(buffers->line, buffers->line + bytes.length),
+                    has_escape);
 }
 
 /* ---- names ----------------------------------------------------------------------------------- */
@@ -446,8 +448,8 @@ static bool is_file(struct slice path) {
         const char *word = at;
         while (at < end && *at != '.' && *at != '-')
             at++;
-        if (first ? slice_among(slice_between(word, at), "syslog messages ")
-                  : word[-1] == '.' && slice_among(slice_between(word, at), "log txt json out "))
+        if (first ? slice_in_list(slice_between(word, at), "syslog messages ")
+                  : word[-1] == '.' && slice_in_list(slice_between(word, at), "log txt json out "))
             return true;
 
         at++;
@@ -466,7 +468,7 @@ static const char *context_hyphen(struct slice word) {
     at += strlen(".log");
     if (*at == '.')
         at = skip_digits(at + 1);
-    if (!text_starts(at, "-20"))
+    if (!text_starts_with(at, "-20"))
         return *at == '-' ? at : NULL;
 
     const size_t length = strspn(at, "-0123456789");
@@ -476,7 +478,7 @@ static const char *context_hyphen(struct slice word) {
     return is_date ? NULL : at;
 }
 
-/* Does a date such as "2024-03-05T" begin here?  LOG_SLACK_BYTES must be readable after the line.
+/* Does a date such as "2024-03-05T" begin here?  LOG_PADDING_BYTES must be readable after the line.
  */
 static bool is_date(const char *at) {
     /* The digits of "0000-00-00T", of which the first is the lowest bit. */
@@ -490,12 +492,12 @@ static bool is_date(const char *at) {
 /* Skips kubectl's `[pod/NAME/CONTAINER] `, docker compose's `NAME  | ` or grep's `FILE:`, and
  * notes the names in out->source and out->part.  Returns where the line proper begins. */
 static const char *skip_prefix(const char *at, struct log_line *out) {
-    if (*at == '[' && text_starts(at, "[pod/")) {
+    if (*at == '[' && text_starts_with(at, "[pod/")) {
         const char *name = at + strlen("[pod/"), *end = skip_path(name);
         if (*end != ']')
             return at;
         out->source = slice_between(name, skip_name(name));
-        out->part = slice_between(name, end);
+        out->file_label = slice_between(name, end);
         return end + 1 + (end[1] == ' ');
     }
 
@@ -515,7 +517,7 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
 
     const char *hyphen = is_digit(*at) ? NULL : context_hyphen(slice_between(at, end));
     if (hyphen != NULL) {
-        out->part = slice_between(at, hyphen);
+        out->file_label = slice_between(at, hyphen);
         return hyphen + 1;
     }
 
@@ -523,14 +525,14 @@ static const char *skip_prefix(const char *at, struct log_line *out) {
     if (*end != ':' || skip_digits(at) == end || !is_file(slice_between(at, end)))
         return at;
 
-    out->part = slice_between(at, end);
+    out->file_label = slice_between(at, end);
     return end + 1;
 }
 
 /* ---- finding a stamp ------------------------------------------------------------------------- */
 
 /* Can a stamp follow this start of a word: `[`, `time="`, `<34>`, `12:`, a tag? */
-static bool leads_to_stamp(struct slice start) {
+static bool can_precede_timestamp(struct slice start) {
     const char last = start.data[start.length - 1];
     if (last == '"' || last == '\'')
         start.length--;
@@ -541,7 +543,7 @@ static bool leads_to_stamp(struct slice start) {
     if (last == ':')
         return skip_digits(start.data) == start.data + start.length - 1;
     if (start.data[start.length - 1] == '=')
-        return slice_among(start, "time= ts= t= timestamp= ");
+        return slice_in_list(start, "time= ts= t= timestamp= ");
 
     const char *end = start.data + start.length;
     const char *colon = skip_digits(start.data);
@@ -549,15 +551,15 @@ static bool leads_to_stamp(struct slice start) {
            skip_lower(*colon == ':' ? colon + 1 : start.data) == end;
 }
 
-struct found_stamp {
+struct found_timestamp {
     const char *start, *end;
 };
 
 /* Looks for a stamp that begins within `word`, and returns whether there is one; `out` then has
  * its bounds.  Otherwise out->end is the end of the word.  A time of day without a date counts
  * only at the beginning of the `first` word, for elsewhere it is part of a message. */
-static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
-                          struct found_stamp *out) {
+static bool timestamp_in_word(const char *word, bool first, struct timestamp *timestamp,
+                              struct found_timestamp *out) {
     const char *at = word;
     for (; *at != '\0' && !is_blank(*at) && at - word < LABEL_BYTES_MAX; at++) {
         if (*at == '{')
@@ -565,12 +567,13 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
         /* A stamp begins with a digit or a capital, as "Mar  5" does. */
         if (!is_digit(*at) && !is_upper(*at))
             continue;
-        if (at > word && !leads_to_stamp(slice_between(word, at)))
+        if (at > word && !can_precede_timestamp(slice_between(word, at)))
             continue;
 
         out->start = at;
-        out->end = timestamp_read(at, stamp);
-        if (out->end != NULL && (stamp->form != STAMP_CLOCK || (first && at - word <= 1)))
+        out->end = timestamp_read(at, timestamp);
+        if (out->end != NULL &&
+            (timestamp->form != TIMESTAMP_TIME_ONLY || (first && at - word <= 1)))
             return true;
     }
 
@@ -580,19 +583,19 @@ static bool stamp_in_word(const char *word, bool first, struct stamp *stamp,
 
 /* Looks for a stamp at `at` or after a few labels, and returns whether there is one.  More labels
  * may precede the `outermost` stamp of a line. */
-static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
-                       struct found_stamp *out) {
+static bool find_timestamp(const char *at, bool outermost, struct timestamp *timestamp,
+                           struct found_timestamp *out) {
     out->start = at;
     /* Most lines begin with their year. */
-    out->end = at[0] == '2' && at[1] == '0' ? timestamp_read(at, stamp) : NULL;
+    out->end = at[0] == '2' && at[1] == '0' ? timestamp_read(at, timestamp) : NULL;
     if (out->end != NULL)
         return true;
 
     /* Seconds since 1970 count only with a fraction, since a whole number may be anything.  They
      * look like 1709622489.25 or 1.7096e+09. */
     if (*at == '1' && (at[1] == '.' || skip_digits(at) == at + 10)) {
-        out->end = timestamp_read_epoch(at, stamp);
-        if (out->end != NULL && is_blank(*out->end) && stamp->grain_us < US_PER_S)
+        out->end = timestamp_read_epoch(at, timestamp);
+        if (out->end != NULL && is_blank(*out->end) && timestamp->resolution_us < US_PER_S)
             return true;
     }
 
@@ -610,7 +613,7 @@ static bool find_stamp(const char *at, bool outermost, struct stamp *stamp,
         const char *start = skip_blanks(at);
         if (*start == '\0' || *start == '{')
             return false;
-        if (stamp_in_word(start, labels == 0, stamp, out))
+        if (timestamp_in_word(start, labels == 0, timestamp, out))
             return true;
 
         const struct slice word = slice_between(start, out->end);
@@ -651,39 +654,40 @@ struct parser {
     struct line_buffers *buffers;
     struct log_line *out;
     const char *writer_keys;
-    struct slice before;     /* the text between the last two stamps */
-    const char *after_stamp; /* the end of the last stamp, or the start of the line */
-    const char *at;          /* where to look for the next stamp or record */
+    struct slice before;         /* the text between the last two stamps */
+    const char *after_timestamp; /* the end of the last stamp, or the start of the line */
+    const char *at;              /* where to look for the next stamp or record */
     const char *end;
     bool unwrapped; /* the text is now in the `wrapped` buffer */
 };
 
 /* Notes who wrote the line, unless an outer wrapper has said so. */
-static void name_source(struct parser *self, struct slice name) {
+static void set_source(struct parser *self, struct slice name) {
     if (self->out->source.length == 0)
         self->out->source = name;
 }
 
 /* Notes the host in a header with padded columns, such as Pacemaker's: ` HOST TAG  [PID] (`,
  * ` [PID] HOST  TAG: ` or ` [PID] HOST TAG LEVEL`. */
-static void name_padded_host(struct parser *self) {
+static void parse_padded_host(struct parser *self) {
     const char *host = skip_blanks(self->at);
-    const bool pid_first = *host == '[' && text_starts(skip_digits(host + 1), "] ");
+    const bool pid_first = *host == '[' && text_starts_with(skip_digits(host + 1), "] ");
     if (pid_first)
         host = skip_digits(host + 1) + 2;
 
     const struct slice name = slice_between(host, skip_name(host));
     const char *tag = skip_blanks(host + name.length), *end = skip_name(tag);
     const char *next = skip_blanks(end);
-    const bool fits = pid_first ? *end == ':' || word_is_level(slice_between(next, skip_name(next)))
-                                : *next == '[' && text_starts(skip_digits(next + 1), "] (");
-    if (fits && end > tag && (name.length == 1 || !word_is_level(name)))
-        name_source(self, name);
+    const bool matches = pid_first
+                             ? *end == ':' || word_is_level(slice_between(next, skip_name(next)))
+                             : *next == '[' && text_starts_with(skip_digits(next + 1), "] (");
+    if (matches && end > tag && (name.length == 1 || !word_is_level(name)))
+        set_source(self, name);
 }
 
 /* Passes what syslog puts after its stamp, if that follows: ` HOST TAG[PID]: `, perhaps with
  * `daemon.info` before the tag. */
-static void pass_syslog(struct parser *self, struct stamp *stamp) {
+static void skip_syslog_header(struct parser *self, struct timestamp *timestamp) {
     const char *host = self->at + 1, *host_end = skip_name(host);
     if (*self->at != ' ' || host_end == host)
         return;
@@ -697,14 +701,14 @@ static void pass_syslog(struct parser *self, struct stamp *stamp) {
     const char *tag = host_end + 1, *end = skip_path(tag);
     /* After a stamp in syslog's own style, a word with a dot is the facility and level, and the tag
      * follows. */
-    if (*end == ' ' && stamp->form == STAMP_SYSLOG &&
+    if (*end == ' ' && timestamp->form == TIMESTAMP_SYSLOG &&
         memchr(tag, '.', (size_t)(end - tag)) != NULL) {
         tag = end + 1;
         end = skip_path(tag);
     }
 
     /* A resource agent of Pacemaker calls itself AGENT(RESOURCE). */
-    if (end > tag && *end == '(' && text_starts(skip_name(end + 1), ")["))
+    if (end > tag && *end == '(' && text_starts_with(skip_name(end + 1), ")["))
         end = skip_name(end + 1) + 1;
 
     const bool has_pid = end > tag && *end == '[' && *skip_digits(end + 1) == ']';
@@ -713,18 +717,19 @@ static void pass_syslog(struct parser *self, struct stamp *stamp) {
     /* After a stamp in any other style, only a PID tells the header from a message.  A level in
      * the place of the host shows that it is none. */
     if (end == tag || *end != ':' || (end[1] != ' ' && end[1] != '\0') ||
-        (!has_pid && stamp->form != STAMP_SYSLOG) || word_is_level(slice_between(host, host_end)))
+        (!has_pid && timestamp->form != TIMESTAMP_SYSLOG) ||
+        word_is_level(slice_between(host, host_end)))
         return;
 
-    name_source(self, slice_between(host, host_end));
-    stamp->form = STAMP_SYSLOG;
+    set_source(self, slice_between(host, host_end));
+    timestamp->form = TIMESTAMP_SYSLOG;
     self->at = end + 1;
 }
 
-/* Copies at most `most` bytes of the text to `to`, without a NUL, and returns the end of the
+/* Copies at most `max_bytes` bytes of the text to `to`, without a NUL, and returns the end of the
  * copy. */
-static char *put(char *to, struct slice text, size_t most) {
-    const size_t length = text.length < most ? text.length : most;
+static char *append(char *to, struct slice text, size_t max_bytes) {
+    const size_t length = text.length < max_bytes ? text.length : max_bytes;
     if (length > 0)
         memcpy(to, text.data, length);
     return to + length;
@@ -735,32 +740,32 @@ static char *put(char *to, struct slice text, size_t most) {
  * either way. */
 static void unwrap(struct parser *self, const struct record *record) {
     char *start = self->buffers->wrapped, *to = start;
-    to = put(to, record->host, NAME_BYTES_MAX);
-    name_source(self, slice_between(start, to));
+    to = append(to, record->host, NAME_BYTES_MAX);
+    set_source(self, slice_between(start, to));
     if (record->tag.length > 0) {
         *to++ = ' ';
-        to = put(to, record->tag, NAME_BYTES_MAX);
+        to = append(to, record->tag, NAME_BYTES_MAX);
 
         if (record->pid.length > 0) {
             *to++ = '[';
-            to = put(to, record->pid, NAME_BYTES_MAX);
+            to = append(to, record->pid, NAME_BYTES_MAX);
             *to++ = ']';
         }
     }
 
     if (to > start)
-        to = put(to, slice_of(": "), 2);
+        to = append(to, slice_of(": "), 2);
     const struct slice line =
-        clean(to, put(to, record->message, LOG_LINE_BYTES - (size_t)(to - start)), true);
+        sanitize(to, append(to, record->message, LOG_LINE_BYTES - (size_t)(to - start)), true);
     self->before = (struct slice){ 0 };
-    self->after_stamp = start;
+    self->after_timestamp = start;
     self->at = to;
     self->end = line.data + line.length;
     self->unwrapped = true;
 }
 
 /* Consumes and returns the next field of an RFC 5424 (syslog) header; it is empty if it is "-". */
-static struct slice take_word(const char **at) {
+static struct slice next_header_field(const char **at) {
     const char *word = skip_blanks(*at);
     *at = word + strcspn(word, " ");
     return slice_is(slice_between(word, *at), "-") ? (struct slice){ 0 } : slice_between(word, *at);
@@ -768,20 +773,20 @@ static struct slice take_word(const char **at) {
 
 /* If the stamp just read is that of `<34>1 STAMP HOST TAG PID ID [DATA] MESSAGE` (RFC 5424),
  * continues in the message and returns true. */
-static bool pass_rfc5424(struct parser *self) {
+static bool unwrap_rfc5424(struct parser *self) {
     const struct slice before = self->before;
     /* `before` must be at least "<0>1 ".  A line is unwrapped only once, for there is one
      * buffer. */
     if (self->unwrapped || before.length < 5 || *before.data != '<' ||
-        !text_starts(skip_digits(before.data + 1), ">1 "))
+        !text_starts_with(skip_digits(before.data + 1), ">1 "))
         return false;
 
     const char *at = self->at;
     struct record record = { 0 };
-    record.host = take_word(&at);
-    record.tag = take_word(&at);
-    record.pid = take_word(&at);
-    (void)take_word(&at); /* the ID */
+    record.host = next_header_field(&at);
+    record.tag = next_header_field(&at);
+    record.pid = next_header_field(&at);
+    (void)next_header_field(&at); /* the ID */
 
     /* Skip the structured data, which is "-" or a number of [...]. */
     at = skip_blanks(at);
@@ -796,50 +801,51 @@ static bool pass_rfc5424(struct parser *self) {
 }
 
 /* Looks for the next stamp where the known formats have one. */
-static bool find_next_stamp(const struct parser *self, struct stamp *stamp,
-                            struct found_stamp *found) {
+static bool find_next_timestamp(const struct parser *self, struct timestamp *timestamp,
+                                struct found_timestamp *found) {
     const struct log_line *out = self->out;
 
     /* Unless the previous stamp looks like a wrapper's, a quick check decides whether to go on.
      * A wrapper's is in syslog's style, or has a zone and microseconds, as a container runtime's
      * has.  After any other, a further stamp must have a digit in its first two bytes, or follow a
      * tag. */
-    if (out->stamp_count > 0 && !self->unwrapped && self->at == self->after_stamp &&
-        stamp[-1].form != STAMP_SYSLOG && !(stamp[-1].zoned && stamp[-1].grain_us == 1)) {
+    if (out->timestamp_count > 0 && !self->unwrapped && self->at == self->after_timestamp &&
+        timestamp[-1].form != TIMESTAMP_SYSLOG &&
+        !(timestamp[-1].has_zone && timestamp[-1].resolution_us == 1)) {
         const char *next = skip_blanks(self->at);
         if (!is_digit(next[0]) && (next[0] == '\0' || !is_digit(next[1])) &&
             !timestamp_may_follow_tag(skip_lower(next)))
             return false;
     }
 
-    return find_stamp(self->at, out->stamp_count == 0, stamp, found);
+    return find_timestamp(self->at, out->timestamp_count == 0, timestamp, found);
 }
 
 /* Reads the next stamp, and passes the header of the wrapper that it belongs to.  Returns false if
  * there is none. */
-static inline bool pass_stamp(struct parser *self) {
+static inline bool consume_timestamp(struct parser *self) {
     struct log_line *out = self->out;
-    struct stamp *stamp = &out->stamps[out->stamp_count];
-    struct found_stamp found;
-    if (out->stamp_count == STAMPS_MAX || !find_next_stamp(self, stamp, &found))
+    struct timestamp *timestamp = &out->timestamps[out->timestamp_count];
+    struct found_timestamp found;
+    if (out->timestamp_count == TIMESTAMPS_MAX || !find_next_timestamp(self, timestamp, &found))
         return false;
 
-    out->stamp_count++;
-    out->written_stamp = slice_between(found.start, found.end);
-    self->before = slice_between(self->after_stamp, found.start);
+    out->timestamp_count++;
+    out->timestamp_text = slice_between(found.start, found.end);
+    self->before = slice_between(self->after_timestamp, found.start);
     self->at = found.end;
-    self->after_stamp = found.end;
+    self->after_timestamp = found.end;
     const char *at = found.end;
     /* " stdout F" has 9 bytes; F marks a full line, and P a part of one. */
     if (at[0] == ' ' && at[1] == 's' &&
-        (text_starts(at, " stdout ") || text_starts(at, " stderr ")) &&
+        (text_starts_with(at, " stdout ") || text_starts_with(at, " stderr ")) &&
         (at[8] == 'F' || at[8] == 'P') && !is_word_char(at[9])) {
-        self->after_stamp = at + 9; /* the kubelet's container log format */
-        self->at = self->after_stamp;
-    } else if (!pass_rfc5424(self))
-        pass_syslog(self, stamp);
-    if (stamp->form == STAMP_SYSLOG && self->at == at)
-        name_padded_host(self);
+        self->after_timestamp = at + 9; /* the kubelet's container log format */
+        self->at = self->after_timestamp;
+    } else if (!unwrap_rfc5424(self))
+        skip_syslog_header(self, timestamp);
+    if (timestamp->form == TIMESTAMP_SYSLOG && self->at == at)
+        parse_padded_host(self);
 
     return true;
 }
@@ -862,28 +868,29 @@ static const char *skip_pod_prefix(const char *at, struct log_line *out) {
         return at;
 
     const char *container = at + pod.length + 1, *end = skip_dns_label(container);
-    struct stamp stamp;
-    struct found_stamp found;
+    struct timestamp timestamp;
+    struct found_timestamp found;
     if (end == container || *end != ' ' ||
-        (record_at(end + 1) == NULL && !find_stamp(end + 1, true, &stamp, &found)))
+        (record_at(end + 1) == NULL && !find_timestamp(end + 1, true, &timestamp, &found)))
         return at;
 
     out->source = pod;
-    out->part = slice_between(at, end);
+    out->file_label = slice_between(at, end);
     return end + 1;
 }
 
 /* Is the record's message a whole line of another program, with its own stamp? */
-static bool holds_line(const struct record *record) {
-    struct stamp stamp;
-    struct found_stamp found;
+static bool contains_log_line(const struct record *record) {
+    struct timestamp timestamp;
+    struct found_timestamp found;
     return record->message.length > 0 && record->end != NULL &&
            (record_at(record->message.data) != NULL ||
-            (find_stamp(record->message.data, false, &stamp, &found) && stamp.form != STAMP_CLOCK));
+            (find_timestamp(record->message.data, false, &timestamp, &found) &&
+             timestamp.form != TIMESTAMP_TIME_ONLY));
 }
 
 /* The writer that a collector of logs has named in the fields of its record, if any. */
-static struct slice collected_from(struct slice pairs) {
+static struct slice collector_source(struct slice pairs) {
     static const char *const keys[] = { " pod_name=",       " pod=",           ".pod_name=",
                                         ".pod.name=",       " logStreamName=", " @logStream=",
                                         " container_name=", " hostname=",      " host=",
@@ -903,14 +910,14 @@ static struct slice collected_from(struct slice pairs) {
 
 /* Recognises the record of a collector, and takes the writer from its fields.  A program's own
  * record may name a host, too, but it also has a level. */
-static void read_collected(struct record *record) {
-    record->wraps |= record->may_wrap && holds_line(record);
+static void detect_collector(struct record *record) {
+    record->wraps |= record->may_wrap && contains_log_line(record);
     const bool may_be_collected =
         record->wraps ||
         (record->may_wrap && slice_find(record->pairs, slice_of("level")) == NULL &&
          slice_find(record->pairs, slice_of("severity")) == NULL);
     if (may_be_collected && record->host.length == 0) {
-        record->host = collected_from(record->pairs);
+        record->host = collector_source(record->pairs);
         record->wraps |= record->host.length > 0;
     }
 }
@@ -930,7 +937,7 @@ static bool read_record(struct parser *self, const char *start) {
     if (colon != NULL)
         next = slice_find(slice_between(colon, self->end), slice_between(start, colon));
 
-    out->damaged |= truncated;
+    out->is_damaged |= truncated;
     /* The caller parses `rest` next.  It must lie in the `line` buffer, since `wrapped` is
      * reused. */
     if (next != NULL && !self->unwrapped) {
@@ -944,36 +951,36 @@ static bool read_record(struct parser *self, const char *start) {
         }
     }
 
-    if (record.stamped && out->stamp_count < STAMPS_MAX)
-        out->stamps[out->stamp_count++] = record.stamp;
+    if (record.has_timestamp && out->timestamp_count < TIMESTAMPS_MAX)
+        out->timestamps[out->timestamp_count++] = record.timestamp;
     out->plain = (struct slice){ 0 };
     if (!self->unwrapped)
-        read_collected(&record);
+        detect_collector(&record);
     if (record.wraps && !self->unwrapped) {
         unwrap(self, &record);
         return false;
     }
 
     if (record.host.length > 0)
-        name_source(self, record.host);
+        set_source(self, record.host);
 
     /* The text begins with what stands between the last stamp and the record, such as syslog's
      * host and tag.  If nothing precedes the pairs, they lose their first blank. */
-    const char *sender = skip_blanks(self->after_stamp);
+    const char *sender = skip_blanks(self->after_timestamp);
     if (record_at(sender) == start)
         sender = start; /* a line number is no part of the message */
 
     /* The `text` buffer holds four lines: enough for this, the message and two of pairs. */
-    char *to = put(self->buffers->text, slice_between(sender < start ? sender : start, start),
-                   LOG_LINE_BYTES / 2);
-    to = put(to, record.message, SIZE_MAX);
+    char *to = append(self->buffers->text, slice_between(sender < start ? sender : start, start),
+                      LOG_LINE_BYTES / 2);
+    to = append(to, record.message, SIZE_MAX);
     while (to > self->buffers->text && is_blank(to[-1]))
         to--;
     if (to == self->buffers->text && record.pairs.length > 0)
         record.pairs = (struct slice){ record.pairs.data + 1, record.pairs.length - 1 };
 
-    to = put(to, record.pairs, SIZE_MAX);
-    memset(to, 0, LOG_SLACK_BYTES);
+    to = append(to, record.pairs, SIZE_MAX);
+    memset(to, 0, LOG_PADDING_BYTES);
     out->text = slice_between(self->buffers->text, to);
     return true;
 }
@@ -982,58 +989,58 @@ static bool read_record(struct parser *self, const char *start) {
 
 /* Peels off the wrappers, from the outside in.  Returns true if the innermost line is a record,
  * whose text is then complete. */
-static bool pass_wrappers(struct parser *self) {
+static bool strip_wrappers(struct parser *self) {
     for (;;) {
         const char *record = record_at(self->at);
         if (record != NULL && read_record(self, record))
             return true;
-        if (record == NULL && !pass_stamp(self))
+        if (record == NULL && !consume_timestamp(self))
             return false;
     }
 }
 
 void line_read(struct line_buffers *buffers, const char *writer_keys, struct slice line,
                struct log_line *out) {
-    out->part = (struct slice){ 0 };
+    out->file_label = (struct slice){ 0 };
     out->source = (struct slice){ 0 };
     out->rest = (struct slice){ 0 };
-    out->written_stamp = (struct slice){ 0 };
-    out->stamp_count = 0;
-    out->damaged = false;
-    out->bar = SIZE_MAX;
+    out->timestamp_text = (struct slice){ 0 };
+    out->timestamp_count = 0;
+    out->is_damaged = false;
+    out->separator_offset = SIZE_MAX;
     out->plain = line;
     out->kind = LINE_MESSAGE;
 
     /* Some lines are a tool's own: `--`, `-- Boot … --`, `==> a.log <==`. */
     const char *end = line.data + line.length;
     if (line.length == 0 ||
-        (*line.data == '-' && text_starts(line.data, "--") &&
+        (*line.data == '-' && text_starts_with(line.data, "--") &&
          (line.length == 2 || (line.data[2] == ' ' && text_equal(end - 3, " --"))))) {
-        out->kind = LINE_REMARK;
-    } else if (*line.data == '=' && line.length >= 9 && text_starts(line.data, "==> ") &&
+        out->kind = LINE_TOOL_MARKER;
+    } else if (*line.data == '=' && line.length >= 9 && text_starts_with(line.data, "==> ") &&
                text_equal(end - 4, " <==")) {
         out->kind = LINE_TAIL_HEADER;
-        out->part = slice_between(line.data + 4, end - 4);
+        out->file_label = slice_between(line.data + 4, end - 4);
     }
 
     const char *start = skip_prefix(line.data, out);
     if (start == line.data)
         start = skip_pod_prefix(start, out);
 
-    struct parser parser = { buffers,     out,       writer_keys, .after_stamp = start,
+    struct parser parser = { buffers,     out,       writer_keys, .after_timestamp = start,
                              .at = start, .end = end };
-    if (out->kind == LINE_MESSAGE && pass_wrappers(&parser))
+    if (out->kind == LINE_MESSAGE && strip_wrappers(&parser))
         return;
 
     /* The line is no record.  Its text is what precedes the last stamp, `|`, and the message. */
-    char *to = put(buffers->text, parser.before, SIZE_MAX);
-    if (out->stamp_count > 0) {
-        out->bar = parser.before.length;
+    char *to = append(buffers->text, parser.before, SIZE_MAX);
+    if (out->timestamp_count > 0) {
+        out->separator_offset = parser.before.length;
         *to++ = '|';
     }
 
     /* zap's console format ends the message with a tab and a record. */
-    const struct slice message = slice_between(parser.after_stamp, parser.end);
+    const struct slice message = slice_between(parser.after_timestamp, parser.end);
     const char *tab = message.length > 0 && parser.end[-1] == '}'
                           ? memrchr(message.data, '\t', message.length)
                           : NULL;
@@ -1043,15 +1050,15 @@ void line_read(struct line_buffers *buffers, const char *writer_keys, struct sli
         record_read(tab + 1, writer_keys, &buffers->record, &record);
     /* Flatten the record only if it is whole and reaches to the end of the line. */
     if (record.end != parser.end)
-        to = put(to, message, SIZE_MAX);
+        to = append(to, message, SIZE_MAX);
     else
-        to = put(put(to, slice_between(message.data, tab), SIZE_MAX), record.pairs, SIZE_MAX);
+        to = append(append(to, slice_between(message.data, tab), SIZE_MAX), record.pairs, SIZE_MAX);
 
-    memset(to, 0, LOG_SLACK_BYTES);
+    memset(to, 0, LOG_PADDING_BYTES);
     out->text = slice_between(buffers->text, to);
 }
 
-const char *line_splice(const struct log_line *self) {
+const char *line_find_embedded(const struct log_line *self) {
     enum { MONTH_BYTES = 4, YEAR_BYTES = 5 };
     if (self->plain.length == 0)
         return NULL;
@@ -1062,15 +1069,15 @@ const char *line_splice(const struct log_line *self) {
     if (start >= end || slice_find(slice_between(start + 1, end), prefix) == NULL)
         return NULL;
 
-    struct stamp own, other;
-    const char *at = timestamp_read(start, &own);
-    if (at == NULL || own.form == STAMP_CLOCK)
+    struct timestamp leading, other;
+    const char *at = timestamp_read(start, &leading);
+    if (at == NULL || leading.form == TIMESTAMP_TIME_ONLY)
         return NULL;
 
     for (; (at = slice_find(slice_between(at, end), prefix)) != NULL; at++) {
-        const bool is_tagged = at == self->written_stamp.data && timestamp_may_follow_tag(at);
+        const bool is_tagged = at == self->timestamp_text.data && timestamp_may_follow_tag(at);
         if (is_word_char(at[-1]) && !is_tagged && timestamp_read(at, &other) != NULL &&
-            other.grain_us == own.grain_us)
+            other.resolution_us == leading.resolution_us)
             return at;
     }
 
@@ -1081,27 +1088,28 @@ const char *line_splice(const struct log_line *self) {
 
 /* Writes the line's stamp and a part of its text that includes `match`, with "…" where it is cut.
  * Returns its end, which leaves space for a NUL within FACT_TEXT_BYTES. */
-static char *put_part(const struct log_line *self, struct slice match, char *out) {
+static char *write_partial_excerpt(const struct log_line *self, struct slice match, char *out) {
     static const char dots[] = "…";
-    enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots, STAMP_BYTES_MAX = 40 };
+    enum { TEXT_BYTES = FACT_TEXT_BYTES - 2 * sizeof dots, TIMESTAMP_BYTES_MAX = 40 };
     ptrdiff_t capacity_bytes = TEXT_BYTES;
-    if (self->written_stamp.length > 0 && self->written_stamp.length <= STAMP_BYTES_MAX) {
-        out = put(put(out, self->written_stamp, SIZE_MAX), slice_of(" "), SIZE_MAX);
-        capacity_bytes -= (ptrdiff_t)self->written_stamp.length + 1;
+    if (self->timestamp_text.length > 0 && self->timestamp_text.length <= TIMESTAMP_BYTES_MAX) {
+        out = append(append(out, self->timestamp_text, SIZE_MAX), slice_of(" "), SIZE_MAX);
+        capacity_bytes -= (ptrdiff_t)self->timestamp_text.length + 1;
     }
 
     const char *text = self->text.data, *end = text + self->text.length;
     /* Begin with the message, after the `|`; or with the match, if that would not fit otherwise. */
-    const char *from = self->bar != SIZE_MAX ? skip_blanks(text + self->bar + 1) : text;
+    const char *from =
+        self->separator_offset != SIZE_MAX ? skip_blanks(text + self->separator_offset + 1) : text;
     if (match.data + match.length - from > capacity_bytes && match.data > from) {
         from = match.data;
-        out = put(out, slice_of(dots), SIZE_MAX);
+        out = append(out, slice_of(dots), SIZE_MAX);
     } else if (end - from > capacity_bytes && end - from <= TEXT_BYTES &&
                end - match.data <= capacity_bytes) {
         /* The stamp rather displaces the first words, such as a thread's name, than the last. */
         for (from = end - capacity_bytes; from < match.data && !is_blank(from[-1]);)
             from++;
-        out = put(out, slice_of(dots), SIZE_MAX);
+        out = append(out, slice_of(dots), SIZE_MAX);
     }
 
     /* Of a match that is too long, the end tends to hold the error. */
@@ -1114,24 +1122,24 @@ static char *put_part(const struct log_line *self, struct slice match, char *out
         while (tail < match_end && text_is_continuation(*tail))
             tail++;
 
-        out = put(out, slice_between(from, head_end), SIZE_MAX);
-        out = put(out, slice_of(dots), SIZE_MAX);
-        out = put(out, slice_between(tail, match_end), SIZE_MAX);
-        return put(out, slice_of(match_end < end ? dots : ""), SIZE_MAX);
+        out = append(out, slice_between(from, head_end), SIZE_MAX);
+        out = append(out, slice_of(dots), SIZE_MAX);
+        out = append(out, slice_between(tail, match_end), SIZE_MAX);
+        return append(out, slice_of(match_end < end ? dots : ""), SIZE_MAX);
     }
 
     const char *to = end - from > capacity_bytes ? from + capacity_bytes : end;
     while (to > from && text_is_continuation(*to))
         to--;
-    out = put(out, slice_between(from, to), SIZE_MAX);
-    return put(out, slice_of(to < end ? dots : ""), SIZE_MAX);
+    out = append(out, slice_between(from, to), SIZE_MAX);
+    return append(out, slice_of(to < end ? dots : ""), SIZE_MAX);
 }
 
 void line_excerpt(const struct log_line *self, struct slice match, char *out) {
     const struct slice plain = self->plain;
-    char *end =
-        plain.length > 0 && plain.length < FACT_TEXT_BYTES
-            ? put(out, slice_between(skip_blanks(plain.data), plain.data + plain.length), SIZE_MAX)
-            : put_part(self, match, out);
+    char *end = plain.length > 0 && plain.length < FACT_TEXT_BYTES
+                    ? append(out, slice_between(skip_blanks(plain.data), plain.data + plain.length),
+                             SIZE_MAX)
+                    : write_partial_excerpt(self, match, out);
     *end = '\0';
 }

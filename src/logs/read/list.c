@@ -6,28 +6,28 @@
 
 enum { FIRST_BYTES = 1024 };
 
-bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes, size_t rows) {
-    size_t wider = *capacity == 0 ? FIRST_BYTES / row_bytes + 1 : 2 * *capacity;
-    while (wider < rows)
-        wider *= 2;
+bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count) {
+    size_t new_capacity = *capacity == 0 ? FIRST_BYTES / item_bytes + 1 : 2 * *capacity;
+    while (new_capacity < min_count)
+        new_capacity *= 2;
 
     void *data;
     memcpy(&data, pointer, sizeof data);
-    data = realloc(data, wider * row_bytes);
+    data = realloc(data, new_capacity * item_bytes);
     if (data == NULL)
         return false;
 
     memcpy(pointer, &data, sizeof data);
-    *capacity = wider;
+    *capacity = new_capacity;
     return true;
 }
 
-void list_sort_rows(void *rows, size_t count, size_t row_bytes,
-                    int (*order)(const void *, const void *)) {
-    const char *row = rows;
-    for (size_t i = 1; i < count; i++, row += row_bytes) {
-        if (order(row, row + row_bytes) > 0) {
-            qsort(rows, count, row_bytes, order);
+void list_sort_items(void *items, size_t count, size_t item_bytes,
+                     int (*order)(const void *, const void *)) {
+    const char *row = items;
+    for (size_t i = 1; i < count; i++, row += item_bytes) {
+        if (order(row, row + item_bytes) > 0) {
+            qsort(items, count, item_bytes, order);
             return;
         }
     }

@@ -31,7 +31,7 @@
 
 /* As qsort(), but rows that are in order already cost neither time nor memory. */
 #define list_sort(list, order)                                                                     \
-    list_sort_rows((list)->data, (list)->count, sizeof *(list)->data, order)
+    list_sort_items((list)->data, (list)->count, sizeof *(list)->data, order)
 /* NOLINTEND(bugprone-sizeof-expression) */
 
 /* Frees the rows, and leaves the list empty. */
@@ -40,8 +40,8 @@
 
 /* Behind list_grow(): doubles the capacity until it is at least `rows`.  `pointer` is the address
  * of the list's `data`, which may point to any type and is therefore copied with memcpy(). */
-bool list_reserve(void *pointer, size_t *capacity, size_t row_bytes, size_t rows);
+bool list_reserve(void *pointer, size_t *capacity, size_t item_bytes, size_t min_count);
 
 /* Behind list_sort(). */
-void list_sort_rows(void *rows, size_t count, size_t row_bytes,
-                    int (*order)(const void *, const void *));
+void list_sort_items(void *items, size_t count, size_t item_bytes,
+                     int (*order)(const void *, const void *));

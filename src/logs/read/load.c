@@ -32,7 +32,7 @@ static enum err add_rules_file(struct log_reader *reader, const char *path, stru
     }
 
     if (err == ERR_NONE)
-        err = log_reader_rules(reader, lines.path, text, length, info);
+        err = log_reader_add_rules(reader, lines.path, text, length, info);
     lines_close(&lines);
     free(text);
     /* A file that cannot be read as lines is the user's mistake, not a bad trace. */
@@ -48,7 +48,7 @@ enum err logs_load(struct log_reader **out, const char *rules, struct err_info *
     enum err err = ERR_NONE;
     for (int i = 0; err == ERR_NONE && i < log_rule_count; i++) {
         const struct builtin *file = &log_rules[i];
-        err = log_reader_rules(reader, file->name, file->bytes, file->length, info);
+        err = log_reader_add_rules(reader, file->name, file->bytes, file->length, info);
     }
 
     while (err == ERR_NONE && rules != NULL && *rules != '\0') {

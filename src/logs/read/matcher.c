@@ -24,7 +24,7 @@
 enum { SAME_MAX = 16 }; /* how often a `same` rule may match in one line */
 
 /* Of a system's rules with meanings only the first match counts, and so it is among its causes. */
-enum rivalry { AMONG_MEANINGS, AMONG_CAUSES, NO_RIVALS };
+enum exclusive_group { EXCLUSIVE_MEANINGS, EXCLUSIVE_CAUSES, NOT_EXCLUSIVE };
 
 /* The rules of one system. */
 struct matcher_rules {
@@ -33,16 +33,16 @@ struct matcher_rules {
 };
 
 /* A rule, ready to be tried on lines. */
-struct listed_rule {
+struct rule_entry {
     const struct log_rule *rule;
     uint16_t set; /* which one it is in */
-    enum rivalry rivalry;
+    enum exclusive_group exclusive_group;
     struct regex *regex; /* NULL until it is needed */
 };
 
 /* What matcher_compile() builds. */
 struct match_tables {
-    struct listed_rule *rules; /* of all sets that are not replaced, in order */
+    struct rule_entry *rules; /* of all sets that are not replaced, in order */
     uint16_t rule_count;
     struct prefilter prefilter;
 };
@@ -51,16 +51,17 @@ struct matcher {
     LIST(struct matcher_rules) sets;
     size_t rule_count; /* in all of them */
     char writer_keys[1024];
-    bool no_memory;
+    bool out_of_memory;
     struct match_tables *tables; /* NULL unless it is compiled */
     /* ---- of the current line */
     struct slice line;
-    size_t next;                /* the index of the prefilter's next candidate */
-    uint32_t won_in[NO_RIVALS]; /* the last set in which such a rule has matched, or UINT32_MAX */
-    struct listed_rule *matched;
+    size_t next;                              /* the index of the prefilter's next candidate */
+    uint32_t last_matched_set[NOT_EXCLUSIVE]; /* the last set in which such a rule has matched, or
+                                                 UINT32_MAX */
+    struct rule_entry *matched;
     struct match match;
-    int64_t long_us;  /* the duration in it, or -1 */
-    int repeats_left; /* how often `matched` may match again */
+    int64_t duration_us; /* the duration in it, or -1 */
+    int repeats_left;    /* how often `matched` may match again */
 };
 
 struct matcher *matcher_open(void) {
@@ -148,24 +149,24 @@ const struct rule_file *matcher_last_rules(const struct matcher *self) {
 /* Parses the pattern of a rule, which rules_read() has found valid. */
 static void parse_pattern(const struct log_rule *rule, struct pattern *out) {
     struct text message = text_local(8);
-    size_t wrong;
-    (void)pattern_read(out, slice_of(rule->pattern), &wrong, &message);
+    size_t error_offset;
+    (void)pattern_read(out, slice_of(rule->pattern), &error_offset, &message);
 }
 
-static enum rivalry rivalry_of(const struct log_rule *rule) {
+static enum exclusive_group exclusive_group_of(const struct log_rule *rule) {
     if (rule_only_declares(rule) || rule->is_additional)
-        return NO_RIVALS;
-    return rule->cause != NULL ? AMONG_CAUSES : AMONG_MEANINGS;
+        return NOT_EXCLUSIVE;
+    return rule->cause != NULL ? EXCLUSIVE_CAUSES : EXCLUSIVE_MEANINGS;
 }
 
 /* Appends a rule to the list, which has space for it.  Returns false if memory runs out. */
-static bool list_rule(struct match_tables *tables, const struct log_rule *rule, uint16_t set) {
+static bool add_rule_entry(struct match_tables *tables, const struct log_rule *rule, uint16_t set) {
     const uint16_t number = tables->rule_count++;
-    struct listed_rule *listed = &tables->rules[number];
-    *listed = (struct listed_rule){
+    struct rule_entry *entry = &tables->rules[number];
+    *entry = (struct rule_entry){
         .rule = rule,
         .set = set,
-        .rivalry = rivalry_of(rule),
+        .exclusive_group = exclusive_group_of(rule),
     };
 
     struct pattern pattern;
@@ -182,9 +183,9 @@ static bool list_rule(struct match_tables *tables, const struct log_rule *rule, 
 }
 
 /* Lists the rules of the set with this number.  Returns false if memory runs out. */
-static bool list_set(struct matcher *self, uint16_t set) {
+static bool add_set_entries(struct matcher *self, uint16_t set) {
     LIST_EACH (const struct log_rule, rule, &self->sets.data[set].file->rules) {
-        if (!list_rule(self->tables, rule, set))
+        if (!add_rule_entry(self->tables, rule, set))
             return false;
     }
 
@@ -195,11 +196,11 @@ static bool list_set(struct matcher *self, uint16_t set) {
 static bool fill_tables(struct matcher *self) {
     /* One more, because malloc() of nothing may return NULL. */
     self->tables->rules = malloc((self->rule_count + 1) * sizeof *self->tables->rules);
-    bool good = self->tables->rules != NULL;
-    for (size_t i = 0; good && i < self->sets.count; i++)
-        good = self->sets.data[i].is_replaced || list_set(self, (uint16_t)i);
+    bool ok = self->tables->rules != NULL;
+    for (size_t i = 0; ok && i < self->sets.count; i++)
+        ok = self->sets.data[i].is_replaced || add_set_entries(self, (uint16_t)i);
 
-    return good && prefilter_prepare(&self->tables->prefilter, self->rule_count);
+    return ok && prefilter_prepare(&self->tables->prefilter, self->rule_count);
 }
 
 bool matcher_compile(struct matcher *self) {
@@ -215,34 +216,35 @@ bool matcher_compile(struct matcher *self) {
 
 /* ---- matching -------------------------------------------------------------------------------- */
 
-/* Does the rule match this text?  If so, that is the `match`.  May set `no_memory`. */
-static bool find_match(struct matcher *self, struct listed_rule *listed, struct slice text) {
-    if (listed->regex == NULL) {
+/* Does the rule match this text?  If so, that is the `match`.  May set `out_of_memory`. */
+static bool find_match(struct matcher *self, struct rule_entry *entry, struct slice text) {
+    if (entry->regex == NULL) {
         struct pattern pattern;
-        parse_pattern(listed->rule, &pattern);
-        listed->regex = regex_compile(&pattern);
+        parse_pattern(entry->rule, &pattern);
+        entry->regex = regex_compile(&pattern);
     }
 
     const enum regex_result result =
-        listed->regex != NULL ? regex_find(listed->regex, text, &self->match) : REGEX_NO_MEMORY;
-    self->no_memory |= result == REGEX_NO_MEMORY;
+        entry->regex != NULL ? regex_find(entry->regex, text, &self->match) : REGEX_NO_MEMORY;
+    self->out_of_memory |= result == REGEX_NO_MEMORY;
     return result == REGEX_FOUND;
 }
 
 /* Would a match of this rule count for the current line? */
-static bool is_wanted(const struct matcher *self, const struct listed_rule *listed) {
+static bool can_still_match(const struct matcher *self, const struct rule_entry *entry) {
     /* The rules come in ascending order, so those of one system are adjacent. */
-    return listed->rivalry == NO_RIVALS || self->won_in[listed->rivalry] != listed->set;
+    return entry->exclusive_group == NOT_EXCLUSIVE ||
+           self->last_matched_set[entry->exclusive_group] != entry->set;
 }
 
 bool matcher_has_failed(const struct matcher *self) {
-    return self->no_memory;
+    return self->out_of_memory;
 }
 
 void matcher_begin(struct matcher *self, struct slice line) {
     self->line = line;
-    self->won_in[AMONG_MEANINGS] = UINT32_MAX;
-    self->won_in[AMONG_CAUSES] = UINT32_MAX;
+    self->last_matched_set[EXCLUSIVE_MEANINGS] = UINT32_MAX;
+    self->last_matched_set[EXCLUSIVE_CAUSES] = UINT32_MAX;
     self->repeats_left = 0;
     self->next = 0;
     prefilter_scan(&self->tables->prefilter, line);
@@ -260,24 +262,23 @@ const struct slice *matcher_next(struct matcher *self) {
 
     const struct prefilter *prefilter = &self->tables->prefilter;
     while (self->next < prefilter->candidate_count) {
-        struct listed_rule *listed = &self->tables->rules[prefilter->candidates[self->next++]];
-        if (!is_wanted(self, listed) || !find_match(self, listed, self->line))
+        struct rule_entry *entry = &self->tables->rules[prefilter->candidates[self->next++]];
+        if (!can_still_match(self, entry) || !find_match(self, entry, self->line))
             continue;
 
-        const struct log_rule *rule = listed->rule;
-        if (rule->least_term > 0 &&
-            pattern_number(&self->match, PATTERN_TERM, 0) < rule->least_term)
+        const struct log_rule *rule = entry->rule;
+        if (rule->min_term > 0 && pattern_number(&self->match, PATTERN_TERM, 0) < rule->min_term)
             continue;
-        if (listed->rivalry != NO_RIVALS)
-            self->won_in[listed->rivalry] = listed->set;
+        if (entry->exclusive_group != NOT_EXCLUSIVE)
+            self->last_matched_set[entry->exclusive_group] = entry->set;
 
-        self->long_us = pattern_duration_us(&self->match);
-        if (rule->least_us > 0 && self->long_us < rule->least_us)
+        self->duration_us = pattern_duration_us(&self->match);
+        if (rule->min_duration_us > 0 && self->duration_us < rule->min_duration_us)
             continue;
 
-        self->matched = listed;
+        self->matched = entry;
         self->repeats_left =
-            (rule->means & MEANS(SAME)) != 0 && rule_only_declares(rule) ? SAME_MAX - 1 : 0;
+            (rule->meanings & MEANS(SAME)) != 0 && rule_only_declares(rule) ? SAME_MAX - 1 : 0;
         return whole;
     }
 
@@ -289,11 +290,11 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
     /* A field that the pattern lacks is empty, and its name "". */
     const struct slice *field = match->field;
     *out = (struct fact_names){
-        .me = pool_name(pool, field[PATTERN_ME]),
-        .who = pool_name(pool, field[PATTERN_WHO]),
-        .as = pool_name(pool, field[PATTERN_AS]),
-        .group = pool_name(pool, field[PATTERN_GROUP]),
-        .key = pool_name(pool, field[PATTERN_KEY]),
+        .me = pool_intern(pool, field[PATTERN_ME]),
+        .who = pool_intern(pool, field[PATTERN_WHO]),
+        .as = pool_intern(pool, field[PATTERN_AS]),
+        .group = pool_intern(pool, field[PATTERN_GROUP]),
+        .key = pool_intern(pool, field[PATTERN_KEY]),
     };
 
     /* {ip} and {port} make one name, which stands in for {who} or else {as}. */
@@ -308,16 +309,16 @@ static bool intern_names(const struct match *match, struct pool *pool, struct fa
             memcpy(both + ip.length + 1, port.data, port.length);
 
         *name =
-            pool_name(pool, (struct slice){ both, ip.length + (port.length > 0) + port.length });
+            pool_intern(pool, (struct slice){ both, ip.length + (port.length > 0) + port.length });
     }
 
     return out->me != NULL && out->who != NULL && out->as != NULL && out->group != NULL &&
            out->key != NULL;
 }
 
-bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
+bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fact *out) {
     out->rule = self->matched->rule;
-    out->long_us = self->long_us;
+    out->duration_us = self->duration_us;
 
     const struct match *match = &self->match;
     out->term =
@@ -326,9 +327,9 @@ bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *ou
     return intern_names(match, pool, &out->names);
 }
 
-bool matcher_knows(const struct matcher *self, const char *system) {
+bool matcher_has_system(const struct matcher *self, const char *system) {
     for (size_t i = 0; i < self->sets.count; i++) {
-        if (rules_answer_to(&self->sets.data[i].file->system, system))
+        if (rules_has_name(&self->sets.data[i].file->system, system))
             return true;
     }
 

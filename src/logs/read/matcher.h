@@ -33,7 +33,7 @@ const struct slice *matcher_next(struct matcher *self);
 
 /* Sets the rule and the fields of the fact for that match.  Returns false if memory runs
  * out.  Its names are interned in `pool`. */
-bool matcher_fact(const struct matcher *self, struct pool *pool, struct fact *out);
+bool matcher_fill_fact(const struct matcher *self, struct pool *pool, struct fact *out);
 
 /* Has memory run out in matcher_next(), so that a match may have been missed? */
 bool matcher_has_failed(const struct matcher *self);
@@ -46,7 +46,7 @@ const char *matcher_writer_keys(const struct matcher *self);
 const struct rule_file *matcher_last_rules(const struct matcher *self);
 
 /* Do some rules answer to this name? */
-bool matcher_knows(const struct matcher *self, const char *system);
+bool matcher_has_system(const struct matcher *self, const char *system);
 
 /* Adds the rules of one system, replacing any with the same name.  The path and the text are
  * copied.  Errors as of rules_read(). */

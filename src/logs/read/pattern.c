@@ -27,7 +27,7 @@ static const enum pattern_shape field_shapes[] = {
 };
 
 /* Is it plain text or a choice? */
-static bool has_texts(const struct pattern_token *token) {
+static bool is_literal(const struct pattern_token *token) {
     return token->shape == SHAPE_TEXT || token->shape == SHAPE_CHOICE;
 }
 
@@ -65,7 +65,7 @@ static size_t special_at(struct slice text, size_t at, struct pattern_token *out
 
     out->shape = SHAPE_GAP;
     if (text.data[at] == '.')
-        return text.length - at >= 3 && text_starts(text.data + at, "...") ? 3 : 0;
+        return text.length - at >= 3 && text_starts_with(text.data + at, "...") ? 3 : 0;
 
     const struct slice inner = in_braces(text, at);
     if (inner.length == 0)
@@ -128,7 +128,7 @@ static void find_literals(const struct pattern_token *token, struct literals *ou
     struct slice rest = token->text;
     out->count = 0;
     out->shortest_bytes = rest.length;
-    if (!has_texts(token))
+    if (!is_literal(token))
         return;
 
     while (rest.data != NULL) {
@@ -162,9 +162,10 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
     return best_count;
 }
 
-bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message) {
+bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
+                  struct text *message) {
     *self = (struct pattern){ 0 };
-    *wrong = 0;
+    *error_offset = 0;
     if (text.length > PATTERN_BYTES_MAX) {
         text_addf(message, "a pattern has at most %d bytes", PATTERN_BYTES_MAX);
         return false;
@@ -173,7 +174,7 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
     for (size_t at = 0; at < text.length;) {
         struct pattern_token token;
         const size_t bytes = special_at(text, at, &token);
-        *wrong = at;
+        *error_offset = at;
         const struct slice inner = in_braces(text, at);
 
         if (bytes == 0 && inner.length >= 3) {
@@ -182,10 +183,12 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
             text_add_n(&word, inner.data, inner.length);
             /* Short words and another first letter are too weak a sign of a slip: logs have braces
              * too. */
-            const char *meant = text_nearest(word.data, field_names, PATTERN_FIELD_COUNT);
+            const char *suggestion =
+                text_closest_match(word.data, field_names, PATTERN_FIELD_COUNT);
 
-            if (meant != NULL && strlen(meant) >= 3 && meant[0] == word.data[0]) {
-                text_addf(message, "there is no field {%s}; did you mean {%s}?", word.data, meant);
+            if (suggestion != NULL && strlen(suggestion) >= 3 && suggestion[0] == word.data[0]) {
+                text_addf(message, "there is no field {%s}; did you mean {%s}?", word.data,
+                          suggestion);
                 return false;
             }
         }
@@ -201,7 +204,7 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
     }
 
     struct slice literals[CHOICES_MAX];
-    *wrong = 0;
+    *error_offset = 0;
     if (pattern_required_literals(self, literals) == 0) {
         text_add(message, "a pattern needs some plain text besides its fields");
         return false;
@@ -218,7 +221,7 @@ bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct
 /* ---- where a match can be -------------------------------------------------------------------- */
 
 /* The first place in the line where an alternative of this token begins, or NULL. */
-static const char *find_texts(const struct pattern_token *token, struct slice line) {
+static const char *find_literal(const struct pattern_token *token, struct slice line) {
     const char *first = NULL;
     for (struct slice rest = token->text; rest.data != NULL;) {
         const struct slice text = next_choice(token, &rest);
@@ -233,10 +236,10 @@ static const char *find_texts(const struct pattern_token *token, struct slice li
 struct slice pattern_narrow(const struct pattern *self, struct slice line) {
     const char *at = line.data, *end = line.data + line.length;
     for (int i = 0; i < self->count; i++) {
-        if (!has_texts(&self->tokens[i]))
+        if (!is_literal(&self->tokens[i]))
             continue;
 
-        at = find_texts(&self->tokens[i], slice_between(at, end));
+        at = find_literal(&self->tokens[i], slice_between(at, end));
         if (at == NULL)
             return (struct slice){ 0 };
         if (i == 0)
@@ -285,7 +288,7 @@ static const char *read_duration(const char *at, double *out_us) {
             break;
 
         int i = 0;
-        while (i < UNITS && !text_starts(unit, units[i].name))
+        while (i < UNITS && !text_starts_with(unit, units[i].name))
             i++;
         if (i == UNITS)
             break;
@@ -297,7 +300,7 @@ static const char *read_duration(const char *at, double *out_us) {
     return at;
 }
 
-uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none) {
+uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t fallback) {
     const struct slice digits = match->field[field];
     const unsigned base = field_shapes[field] == SHAPE_HEX ? 16 : 10;
     uint64_t value = 0;
@@ -308,10 +311,10 @@ uint32_t pattern_number(const struct match *match, enum pattern_field field, uin
         if (c != 'x')
             value = value * base + (unsigned)(is_digit(c) ? c - '0' : (c | 0x20) - 'a' + 10);
         if (value > UINT32_MAX)
-            return none;
+            return fallback;
     }
 
-    return digits.length > 0 ? (uint32_t)value : none;
+    return digits.length > 0 ? (uint32_t)value : fallback;
 }
 
 int64_t pattern_duration_us(const struct match *match) {

@@ -82,7 +82,8 @@ struct match {
 
 /* Parses `text`, which the pattern borrows.  On failure, *wrong is the offset in `text` that
  * `message` refers to. */
-bool pattern_read(struct pattern *self, struct slice text, size_t *wrong, struct text *message);
+bool pattern_read(struct pattern *self, struct slice text, size_t *error_offset,
+                  struct text *message);
 
 /* Literals of which a matching line must contain at least one.  Returns how many they are; 0 if the
  * pattern has no plain text. */
@@ -92,8 +93,8 @@ int pattern_required_literals(const struct pattern *self, struct slice out[CHOIC
  * It is empty if the line lacks one that is required. */
 struct slice pattern_narrow(const struct pattern *self, struct slice line);
 
-/* The value of a numeric field; `none` if the field is absent or too large. */
-uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t none);
+/* The value of a numeric field; `fallback` if the field is absent or too large. */
+uint32_t pattern_number(const struct match *match, enum pattern_field field, uint32_t fallback);
 
 /* The duration in {long}, {ns}, {ms} or {s}; -1 if there is none, or it is absurdly long. */
 int64_t pattern_duration_us(const struct match *match);

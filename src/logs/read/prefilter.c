@@ -24,19 +24,19 @@ enum { LITERALS_MAX = UINT16_MAX / STRIDE, MISSES_MAX = 64 };
 struct literal {
     const char *text;
     uint16_t rule;
-    uint16_t twin;         /* the index of a later one with the same text and no grams; 0: none */
-    uint16_t next[STRIDE]; /* for each gram the link to the next in its bucket */
-    uint8_t tag[STRIDE];   /* for each gram the part of its hash that does not choose the bucket */
-    uint8_t length;        /* of a longer text only the beginning counts */
-    uint8_t offset;        /* of the first gram in the text */
-    uint8_t misses;        /* hits on these grams where the rest of the text was missing */
+    uint16_t next_duplicate; /* the index of a later one with the same text and no grams; 0: none */
+    uint16_t next[STRIDE];   /* for each gram the link to the next in its bucket */
+    uint8_t tag[STRIDE]; /* for each gram the part of its hash that does not choose the bucket */
+    uint8_t length;      /* of a longer text only the beginning counts */
+    uint8_t offset;      /* of the first gram in the text */
+    uint8_t misses;      /* hits on these grams where the rest of the text was missing */
 };
 
 /* The hash of the GRAM bytes here, which has HASH_BITS bits.  It reads eight bytes, and multiplies
  * by 2^40 divided by the golden ratio (Fibonacci hashing). */
 static uint32_t hash_at(const char *at) {
     uint64_t bytes;
-    _Static_assert(sizeof bytes <= LOG_SLACK_BYTES, "it reads beyond a gram");
+    _Static_assert(sizeof bytes <= LOG_PADDING_BYTES, "it reads beyond a gram");
     memcpy(&bytes, at, sizeof bytes);
 #if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
     bytes = __builtin_bswap64(bytes);
@@ -131,9 +131,9 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule) {
         return true;
     }
 
-    while (equal->twin != 0)
-        equal = &self->literals.data[equal->twin];
-    equal->twin = index;
+    while (equal->next_duplicate != 0)
+        equal = &self->literals.data[equal->next_duplicate];
+    equal->next_duplicate = index;
     return true;
 }
 
@@ -162,8 +162,8 @@ static void add_candidate(struct prefilter *self, uint16_t rule) {
 /* Adds the rules of a literal and of its twins. */
 static void add_candidates(struct prefilter *self, const struct literal *literal) {
     add_candidate(self, literal->rule);
-    while (literal->twin != 0) {
-        literal = &self->literals.data[literal->twin];
+    while (literal->next_duplicate != 0) {
+        literal = &self->literals.data[literal->next_duplicate];
         add_candidate(self, literal->rule);
     }
 }
@@ -171,7 +171,7 @@ static void add_candidates(struct prefilter *self, const struct literal *literal
 /* Adds the rules of the literals that stand in the line with one of their grams at `at`.  One that
  * has missed too often is stored in *common. */
 static void try_bucket(struct prefilter *self, struct slice line, size_t at,
-                       struct literal **common) {
+                       struct literal **noisy) {
     const uint32_t hash = hash_at(line.data + at);
     for (unsigned link = self->first[hash / TAGS]; link != 0;) {
         struct literal *literal = literal_of(self, link);
@@ -186,7 +186,7 @@ static void try_bucket(struct prefilter *self, struct slice line, size_t at,
             memcmp(line.data + at - before, literal->text, literal->length) == 0)
             add_candidates(self, literal);
         else if (++literal->misses >= MISSES_MAX)
-            *common = literal;
+            *noisy = literal;
     }
 }
 
@@ -198,7 +198,7 @@ static bool has_gram(const struct prefilter *self, const char *at) {
 /* The next position with a gram that may be in the table, or one beyond the last gram. */
 static size_t next_hit(const struct prefilter *self, struct slice line, size_t at) {
     enum { UNROLLED = 4 };
-    _Static_assert(UNROLLED * STRIDE + sizeof(uint64_t) <= LOG_SLACK_BYTES, "it reads ahead");
+    _Static_assert(UNROLLED * STRIDE + sizeof(uint64_t) <= LOG_PADDING_BYTES, "it reads ahead");
 
     while (at + GRAM <= line.length) {
         for (int i = 0; i < UNROLLED; i++, at += STRIDE) {
@@ -213,13 +213,13 @@ static size_t next_hit(const struct prefilter *self, struct slice line, size_t a
 void prefilter_scan(struct prefilter *self, struct slice line) {
     self->candidate_count = 0;
 
-    struct literal *common = NULL;
+    struct literal *noisy = NULL;
     for (size_t at = 0; (at = next_hit(self, line, at)) + GRAM <= line.length; at += STRIDE)
-        try_bucket(self, line, at, &common);
+        try_bucket(self, line, at, &noisy);
 
     /* Within a line, it could move to grams that the scan has passed. */
-    if (common != NULL)
-        move_to_next_grams(self, common);
+    if (noisy != NULL)
+        move_to_next_grams(self, noisy);
 
     for (size_t i = 0; i < self->short_literals.count; i++) {
         const struct literal *literal = &self->short_literals.data[i];

@@ -29,7 +29,7 @@ bool prefilter_add(struct prefilter *self, struct slice text, uint16_t rule);
 /* Call once, before the first line.  Returns false if memory runs out. */
 bool prefilter_prepare(struct prefilter *self, size_t rule_count);
 
-/* Finds the candidates for a line, after which LOG_SLACK_BYTES must be readable. */
+/* Finds the candidates for a line, after which LOG_PADDING_BYTES must be readable. */
 void prefilter_scan(struct prefilter *self, struct slice line);
 
 /* Frees what it owns, but not `self`. */

@@ -36,13 +36,13 @@ struct log_reader *log_reader_open(void) {
     return NULL;
 }
 
-enum err log_reader_rules(struct log_reader *self, const char *path, const char *text,
-                          size_t length, struct err_info *info) {
+enum err log_reader_add_rules(struct log_reader *self, const char *path, const char *text,
+                              size_t length, struct err_info *info) {
     return matcher_add_rules(self->matcher, path, (struct slice){ text, length }, info);
 }
 
-bool log_reader_knows(const struct log_reader *self, const char *system) {
-    return matcher_knows(self->matcher, system);
+bool log_reader_has_system(const struct log_reader *self, const char *system) {
+    return matcher_has_system(self->matcher, system);
 }
 
 void log_reader_close(struct log_reader *self) {
@@ -64,7 +64,7 @@ void log_reader_close(struct log_reader *self) {
     }
 
     free(self->matches.data);
-    free(self->matched.data);
+    free(self->matched_text.data);
     matcher_close(self->matcher);
     pool_free(&self->pool);
     free(self->inputs.data);
@@ -75,12 +75,12 @@ void log_reader_close(struct log_reader *self) {
 }
 
 /* Why the input is not a log, to follow its name in a message; NULL if it is one. */
-static const char *why_no_log(const struct log_input *self) {
-    if (self->refusal != NULL)
-        return self->refusal;
+static const char *rejection_reason(const struct log_input *self) {
+    if (self->rejection != NULL)
+        return self->rejection;
     if (self->lines == 0)
         return "is empty";
-    if (self->lines == self->unstamped && !self->has_facts)
+    if (self->lines == self->lines_without_time && !self->has_facts)
         return "has no time stamp in a form that ringleader knows";
 
     return self->needs_facts && !self->has_facts ? "is not a log" : NULL;
@@ -89,7 +89,7 @@ static const char *why_no_log(const struct log_input *self) {
 enum err log_reader_check(const struct log_reader *self, struct err_info *info) {
     const size_t count = self->inputs.count;
     for (size_t i = 0; i < count; i++) {
-        if (why_no_log(self->inputs.data[i]) == NULL)
+        if (rejection_reason(self->inputs.data[i]) == NULL)
             return ERR_NONE;
     }
 
@@ -97,7 +97,7 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info) 
         return err_describe(info, ERR_TRACE, "there is no log");
 
     return err_describe(info, ERR_TRACE, "%s %s%s", self->inputs.data[0]->path,
-                        why_no_log(self->inputs.data[0]),
+                        rejection_reason(self->inputs.data[0]),
                         count > 1 ? ", and no other file is a log" : "");
 }
 
@@ -108,35 +108,35 @@ enum err log_reader_check(const struct log_reader *self, struct err_info *info) 
 static bool to_stems(struct log_reader *self, const char **paths, size_t count) {
     /* One more, because malloc() of nothing may return NULL. */
     struct slice *stems = malloc((count + 1) * sizeof *stems);
-    bool good = stems != NULL;
-    if (good)
+    bool ok = stems != NULL;
+    if (ok)
         stems_find(paths, count, stems);
 
-    for (size_t i = 0; good && i < count; i++) {
-        paths[i] = pool_name(&self->pool, stems[i]);
-        good = paths[i] != NULL;
+    for (size_t i = 0; ok && i < count; i++) {
+        paths[i] = pool_intern(&self->pool, stems[i]);
+        ok = paths[i] != NULL;
     }
 
     free(stems);
-    return good;
+    return ok;
 }
 
 /* Has it a line with a timestamp, or one that matches a rule? */
 static bool has_content(const struct origin *origin) {
-    return origin->builder.stamped || origin->builder.facts.count > 0;
+    return origin->builder.has_timestamp || origin->builder.facts.count > 0;
 }
 
 /* Do the lines of this origin's file name only one host, while those of another file in the input
  * name none?  Then only the names of the files can show which belong together. */
-static bool goes_by_file(const struct log_input *input, const struct origin *origin) {
+static bool is_named_by_file(const struct log_input *input, const struct origin *origin) {
     bool has_hostless = false;
     for (size_t i = 0; i < input->origins.count; i++) {
         const struct origin *other = &input->origins.data[i];
         if (other->builder.facts.count == 0)
             continue;
-        if (other->part == origin->part && other->source != origin->source)
+        if (other->file_label == origin->file_label && other->source != origin->source)
             return false;
-        has_hostless |= other->part_length > 0 && other->source_length == 0;
+        has_hostless |= other->file_label_length > 0 && other->source_length == 0;
     }
 
     return has_hostless;
@@ -151,8 +151,8 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
     size_t parts = 0;
 
     for (size_t i = 0; names != NULL && i < input->origins.count; i++) {
-        if (has_content(&origins[i]) && *origins[i].part != '\0')
-            names[parts++] = origins[i].part;
+        if (has_content(&origins[i]) && *origins[i].file_label != '\0')
+            names[parts++] = origins[i].file_label;
     }
 
     if (names == NULL || !to_stems(self, names, parts)) {
@@ -167,10 +167,10 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
 
         /* The host "localhost" tells no member from another, so the file's name is better. */
         const char *part =
-            has_content(&origins[i]) && *origins[i].part != '\0' ? names[--parts] : NULL;
+            has_content(&origins[i]) && *origins[i].file_label != '\0' ? names[--parts] : NULL;
         const bool is_nameless = *source == '\0' || text_equal(source, "localhost");
         names[i] =
-            part != NULL && (is_nameless || goes_by_file(input, &origins[i])) ? part : source;
+            part != NULL && (is_nameless || is_named_by_file(input, &origins[i])) ? part : source;
     }
 
     return names;
@@ -181,8 +181,10 @@ static const char **sources_of(struct log_reader *self, const struct log_input *
 /* Is `a` the older part of a rotated log?  Compares the second in which they end, then the one in
  * which they begin, then their names. */
 static bool is_older(const struct log_input *a, const struct log_input *b) {
-    const int64_t a_us = a->origins.count > 0 ? a->origins.data[a->last].dates.last_us : TIME_PAST;
-    const int64_t b_us = b->origins.count > 0 ? b->origins.data[b->last].dates.last_us : TIME_PAST;
+    const int64_t a_us =
+        a->origins.count > 0 ? a->origins.data[a->last_origin].dates.last_us : TIME_PAST;
+    const int64_t b_us =
+        b->origins.count > 0 ? b->origins.data[b->last_origin].dates.last_us : TIME_PAST;
     if (a_us / US_PER_S != b_us / US_PER_S)
         return a_us < b_us;
     if (a->first_us / US_PER_S != b->first_us / US_PER_S)
@@ -216,7 +218,7 @@ static void order_parts(struct log_reader *self) {
 
 /* Does another input of the same member (an equal stem) contain all lines of this one, judging by
  * samples?  Of equal ones the first is kept. */
-static bool is_copy(const struct log_reader *self, const char *const *stems, size_t index) {
+static bool is_duplicate(const struct log_reader *self, const char *const *stems, size_t index) {
     const struct log_input *input = self->inputs.data[index];
     const struct sample *samples = input->samples.data;
     const size_t count = input->samples.count;
@@ -232,7 +234,7 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
          * that was taken earlier are a prefix of the original's. */
         size_t same = 0;
         while (same < count && samples[same].text == other->samples.data[same].text &&
-               samples[same].stamp_us == other->samples.data[same].stamp_us)
+               samples[same].timestamp_us == other->samples.data[same].timestamp_us)
             same++;
         if (same < count)
             continue;
@@ -240,7 +242,7 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
         /* A rotated part may hold nothing but lines that the program repeated within one stamp. */
         const bool rotated = stems_older_by_name(input->path, other->path) ||
                              stems_older_by_name(other->path, input->path);
-        if (!rotated || samples[0].stamp_us != samples[count - 1].stamp_us)
+        if (!rotated || samples[0].timestamp_us != samples[count - 1].timestamp_us)
             return true;
     }
 
@@ -251,18 +253,18 @@ static bool is_copy(const struct log_reader *self, const char *const *stems, siz
 
 /* The shift that corrects a guessed year, by another log that covers the same days and states its
  * year; or 0.  A log without any date is moved to the nearest day of the other. */
-static int64_t better_year_us(const struct log_reader *self, const struct date_state *guessed) {
-    for (size_t i = 0; !guessed->dated && i < self->inputs.count; i++) {
+static int64_t year_correction_us(const struct log_reader *self, const struct date_state *guessed) {
+    for (size_t i = 0; !guessed->has_year && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
-        for (size_t a = 0; why_no_log(input) == NULL && a < input->origins.count; a++) {
+        for (size_t a = 0; rejection_reason(input) == NULL && a < input->origins.count; a++) {
             const struct date_state *known = &input->origins.data[a].dates;
-            if (guessed->begun && !guessed->has_days && known->has_days) {
+            if (guessed->has_timestamp && !guessed->has_date && known->has_date) {
                 const int64_t apart_us = known->last_us - guessed->last_us;
                 const int64_t half_us = (apart_us < 0 ? -US_PER_DAY : US_PER_DAY) / 2;
                 return (apart_us + half_us) / US_PER_DAY * US_PER_DAY;
             }
 
-            if (!known->dated)
+            if (!known->has_year)
                 continue;
             const int64_t years_us = timestamp_year_shift_us(guessed->last_us, known->last_us);
             if (llabs(guessed->last_us + years_us - known->last_us) < SAME_DAYS_US)
@@ -277,8 +279,8 @@ static int64_t better_year_us(const struct log_reader *self, const struct date_s
 static enum direction direction_of(const struct log_input *input) {
     uint64_t back = 0, forward = 0;
     LIST_EACH (const struct origin, origin, &input->origins) {
-        back += origin->builder.against[OLDEST_FIRST].all;
-        forward += origin->builder.against[NEWEST_FIRST].all;
+        back += origin->builder.violations[OLDEST_FIRST].all;
+        forward += origin->builder.violations[NEWEST_FIRST].all;
     }
 
     return back > 1 && back > forward ? NEWEST_FIRST : OLDEST_FIRST;
@@ -291,17 +293,17 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
     if (!has_content(origin))
         return true;
 
-    builder_shift(lines, better_year_us(self, &origin->dates));
+    builder_shift(lines, year_correction_us(self, &origin->dates));
     const struct date_state *dates = &origin->dates;
 
     /* A rotated part may lack the lines that show the zone.  Take it from another part. */
     const struct date_state *sibling = NULL;
-    for (size_t i = 0; !dates->zoned && i < self->inputs.count; i++) {
+    for (size_t i = 0; !dates->has_zone && i < self->inputs.count; i++) {
         const struct log_input *part = self->inputs.data[i];
 
         for (size_t a = 0; sibling == NULL && a < part->origins.count; a++) {
             const struct origin *other = &part->origins.data[a];
-            if (other->dates.knows_local && other->source == origin->source &&
+            if (other->dates.is_local_zone_known && other->source == origin->source &&
                 stems_same_rotation(part->path, log.path))
                 sibling = &other->dates;
         }
@@ -310,16 +312,16 @@ static bool add_log(struct log_reader *self, const struct log_input *input, stru
     /* The times were read as if they were UTC; subtracting the zone makes them so. */
     if (sibling != NULL)
         builder_shift(lines, -sibling->local_zone_s * US_PER_S);
-    log.zoned = dates->zoned || sibling != NULL;
-    log.dated = origin->dates.dated;
-    log.lacks_days = !origin->dates.has_days;
+    log.has_zone = dates->has_zone || sibling != NULL;
+    log.has_year = origin->dates.has_year;
+    log.is_time_only = !origin->dates.has_date;
 
     /* The log's zone is the one in which most of its stamps are written. */
-    log.zone_s = dates->unzoned_lead > 0 ? dates->local_zone_s : dates->zone_s;
+    log.zone_s = dates->unzoned_surplus > 0 ? dates->local_zone_s : dates->zone_s;
     if (sibling != NULL)
         log.zone_s = sibling->local_zone_s;
 
-    builder_take(lines, direction_of(input), &log);
+    builder_finish(lines, direction_of(input), &log);
     return list_add(&self->logs, log);
 }
 
@@ -336,7 +338,7 @@ static const char **stems_of(struct log_reader *self) {
 
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
-        if (why_no_log(input) == NULL)
+        if (rejection_reason(input) == NULL)
             found[count++] = input->path;
     }
 
@@ -347,7 +349,7 @@ static const char **stems_of(struct log_reader *self) {
 
     for (size_t i = 0; i < inputs; i++) {
         const struct log_input *input = self->inputs.data[i];
-        if (why_no_log(input) == NULL)
+        if (rejection_reason(input) == NULL)
             stems[i] = *found++;
     }
 
@@ -359,37 +361,37 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     matcher_free_tables(self->matcher);
     order_parts(self);
     const char **stems = stems_of(self);
-    bool good = stems != NULL;
+    bool ok = stems != NULL;
 
-    for (size_t i = 0; good && i < self->inputs.count; i++) {
+    for (size_t i = 0; ok && i < self->inputs.count; i++) {
         const struct log_input *input = self->inputs.data[i];
         if (stems[i] == NULL) {
             if (self->skipped.count == 0)
-                self->facts.skipped_because = why_no_log(input);
-            good = list_add(&self->skipped, input->path);
+                self->facts.skip_reason = rejection_reason(input);
+            ok = list_add(&self->skipped, input->path);
         }
-        if (stems[i] == NULL || is_copy(self, stems, i))
+        if (stems[i] == NULL || is_duplicate(self, stems, i))
             continue;
 
         const char *previous = i > 0 ? self->inputs.data[i - 1]->path : input->path;
-        const bool follows_hole = stems_skip_a_part(previous, input->path);
+        const bool follows_gap = stems_has_rotation_gap(previous, input->path);
         const char **sources = sources_of(self, input);
-        good = sources != NULL;
+        ok = sources != NULL;
 
-        for (size_t a = 0; good && a < input->origins.count; a++) {
+        for (size_t a = 0; ok && a < input->origins.count; a++) {
             const struct log log = {
                 .path = input->path,
                 .stem = stems[i],
                 .source = sources[a],
                 .file = (uint32_t)i,
-                .follows_hole = follows_hole,
+                .follows_gap = follows_gap,
             };
-            good = add_log(self, input, &input->origins.data[a], log);
+            ok = add_log(self, input, &input->origins.data[a], log);
         }
 
         free(sources);
         self->facts.lines += input->lines;
-        self->facts.unstamped += input->unstamped;
+        self->facts.lines_without_time += input->lines_without_time;
         self->facts.damaged += input->damaged;
         if (input->is_broken && self->facts.broken_count++ == 0) {
             self->facts.broken_path = input->path;
@@ -402,5 +404,5 @@ const struct facts *log_reader_finish(struct log_reader *self) {
     self->facts.log_count = self->logs.count;
     self->facts.skipped = self->skipped.data;
     self->facts.skipped_count = self->skipped.count;
-    return good ? &self->facts : NULL;
+    return ok ? &self->facts : NULL;
 }

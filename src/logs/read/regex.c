@@ -15,7 +15,7 @@
 #include "logs/read/slice.h"
 
 /* The budget for backtracking in one line. */
-enum { STEPS_AT_LEAST = 4000, STEPS_PER_BYTE = 16 };
+enum { STEPS_MIN = 4000, STEPS_PER_BYTE = 16 };
 
 /* Each byte of a pattern may get a backslash, and no token needs 300 bytes besides. */
 enum { SOURCE_BYTES = 2 * PATTERN_BYTES_MAX + 300 * PATTERN_TOKENS_MAX };
@@ -41,7 +41,7 @@ _Static_assert(PATTERN_FIELD_BYTES_MAX == 255, "the expressions below count up t
 
 static const struct {
     const char *expression;
-    const char *letter; /* a search does not begin the field between two of these */
+    const char *token_char; /* a search does not begin the field between two of these */
 } shapes[] = {
     [SHAPE_WORD] = { NAME "|" IPV6_ADDRESS, "[\\w.:@/-]" },
     [SHAPE_KEY] = { "[\\w.]{1,255}", "[\\w.]" },
@@ -53,7 +53,7 @@ static const struct {
 };
 
 /* Adds plain text or a choice. */
-static void add_texts(const struct pattern_token *token, struct text *out) {
+static void add_literal(const struct pattern_token *token, struct text *out) {
     text_add(out, token->shape == SHAPE_CHOICE ? "(?:" : "");
     for (size_t i = 0; i < token->text.length; i++) {
         const char c = token->text.data[i];
@@ -68,9 +68,9 @@ static void add_texts(const struct pattern_token *token, struct text *out) {
 
 /* Adds the shortest gap before this token. */
 static void add_gap(const struct pattern_token *next, struct text *out) {
-    const char *letter = shapes[next->shape].letter;
-    if (letter != NULL)
-        text_addf(out, "(?:.+?(?!(?<=%s)%s))??", letter, letter);
+    const char *token_char = shapes[next->shape].token_char;
+    if (token_char != NULL)
+        text_addf(out, "(?:.+?(?!(?<=%s)%s))??", token_char, token_char);
     else
         text_add(out, ".*?");
 }
@@ -120,7 +120,7 @@ static void translate(struct regex *self, struct text *out) {
     for (int i = 0; i < pattern->count; i++) {
         const struct pattern_token *token = &pattern->tokens[i];
         if (token->shape == SHAPE_TEXT || token->shape == SHAPE_CHOICE)
-            add_texts(token, out);
+            add_literal(token, out);
         else if (token->shape == SHAPE_END)
             text_add(out, "\\z");
         else if (token->shape != SHAPE_GAP)
@@ -179,8 +179,7 @@ enum regex_result regex_find(struct regex *self, struct slice line, struct match
     if (line.length == 0)
         return REGEX_NOT_FOUND;
 
-    (void)pcre2_set_match_limit(self->limits,
-                                STEPS_AT_LEAST + STEPS_PER_BYTE * (uint32_t)line.length);
+    (void)pcre2_set_match_limit(self->limits, STEPS_MIN + STEPS_PER_BYTE * (uint32_t)line.length);
     const int result = pcre2_match(self->code, (PCRE2_SPTR)line.data, line.length, 0, 0,
                                    self->found, self->limits);
     if (result < 0)

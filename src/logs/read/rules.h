@@ -49,20 +49,22 @@ enum meaning {
 #define MEANS(symbol) (UINT32_C(1) << MEANS_##symbol)
 
 #define MEANS_LEADING (MEANS(LEADER) | MEANS(LEADS))
-#define MEANS_LED (MEANS(STEPS_DOWN) | MEANS(RESIGNS))
-#define MEANS_WHO_LEADS (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(RIVAL))
+#define MEANS_STOPPED_LEADING (MEANS(STEPS_DOWN) | MEANS(RESIGNS))
+#define MEANS_KNOWN_LEADER (MEANS(FOLLOWS) | MEANS(NAMES) | MEANS(RIVAL))
 #define MEANS_NO_LEADER (MEANS(LOST) | MEANS(LEADERLESS) | MEANS(PRE_VOTE) | MEANS(CANDIDATE))
 /* The line shows something that happens once, rather than a state. */
-#define MEANS_EVENT (MEANS(LEADER) | MEANS_LED | MEANS(START) | MEANS(STOP) | MEANS(CRASHED))
+#define MEANS_EVENT                                                                                \
+    (MEANS(LEADER) | MEANS_STOPPED_LEADING | MEANS(START) | MEANS(STOP) | MEANS(CRASHED))
 /* The line shows whether its writer leads. */
 #define MEANS_ROLE                                                                                 \
-    (MEANS_LEADING | MEANS_LED | MEANS(FOLLOWER) | MEANS(FOLLOWS) | MEANS(LOST) |                  \
+    (MEANS_LEADING | MEANS_STOPPED_LEADING | MEANS(FOLLOWER) | MEANS(FOLLOWS) | MEANS(LOST) |      \
      MEANS(PRE_VOTE) | MEANS(CANDIDATE))
 /* The line belongs in a timeline: it shows a role, a leader, a start or a stop. */
 #define MEANS_CHANGE                                                                               \
-    (MEANS_ROLE | MEANS_WHO_LEADS | MEANS(LEADERLESS) | MEANS(START) | MEANS(STOP) | MEANS(CRASHED))
+    (MEANS_ROLE | MEANS_KNOWN_LEADER | MEANS(LEADERLESS) | MEANS(START) | MEANS(STOP) |            \
+     MEANS(CRASHED))
 
-enum { LOG_WORD_BYTES = 24, LOG_WORDS_BYTES = 64 };
+enum { LOG_WORD_BYTES = 24, LOG_PHRASE_BYTES = 64 };
 enum { RULES_BYTES_MAX = 1 << 18 }; /* of one file */
 
 /* What the lines of a block can explain. */
@@ -75,23 +77,23 @@ enum cause_kind {
 };
 
 /* The word that begins a block of each kind. */
-extern const char *const cause_kind_words[CAUSE_KIND_COUNT];
+extern const char *const cause_kind_keywords[CAUSE_KIND_COUNT];
 
 /* A block that describes one cause: see cause_rules.h.  A text that is not given is "". */
 struct log_cause {
     const char *name;
     enum cause_kind kind;
-    int line;               /* in its file, from 1 */
-    bool means_unreachable; /* all its rules do */
-    const char *advice;     /* what to look at or set */
-    const char *play;       /* the command that plays it */
+    int line;                  /* in its file, from 1 */
+    bool means_unreachable;    /* all its rules do */
+    const char *advice;        /* what to look at or set */
+    const char *repro_command; /* the command that plays it */
 };
 
 struct log_rule {
-    uint32_t means;                /* MEANS() of each of its meanings */
+    uint32_t meanings;             /* MEANS() of each of its meanings */
     char sends[LOG_WORD_BYTES];    /* `>ask`: a message of this name left for {who}; or "" */
     char receives[LOG_WORD_BYTES]; /* `<ask`: one came from {who}; or "" */
-    char words[LOG_WORDS_BYTES];   /* what else the line says: "on request"; or "" */
+    char detail[LOG_PHRASE_BYTES]; /* what else the line says: "on request"; or "" */
     const struct log_system *system;
     int line;            /* in its file, from 1 */
     const char *pattern; /* as written there */
@@ -100,15 +102,15 @@ struct log_rule {
 
     /* Only with the meaning CAUSE. */
     const struct log_cause *cause;
-    const char *says;       /* its sentence, with fields */
-    int64_t least_us;       /* a line with a shorter duration does not match */
-    bool means_unreachable; /* it says no more than that a peer does not answer */
-    uint32_t least_times;   /* fewer lines are not told */
-    uint32_t least_term;    /* a line with a lower {term} is left to the rules below */
+    const char *description; /* its sentence, with fields */
+    int64_t min_duration_us; /* a line with a shorter duration does not match */
+    bool means_unreachable;  /* it says no more than that a peer does not answer */
+    uint32_t min_count;      /* fewer lines are not told */
+    uint32_t min_term;       /* a line with a lower {term} is left to the rules below */
 };
 
 /* `= leads WORD`: what it takes to act as the leader. */
-enum log_leading {
+enum leadership_model {
     LEADS_BY_MAJORITY, /* `with a majority`, the default */
     LEADS_ALONE,       /* `alone`: it acts until it learns that it should not */
     LEADS_TOGETHER,    /* `together in WORDS`: all nodes of one group take writes */
@@ -116,43 +118,46 @@ enum log_leading {
 
 /* `= runs vault for Vault`: a real system that can play what the logs show. */
 struct log_runner {
-    char system[LOG_WORDS_BYTES]; /* with its options */
-    char product[LOG_WORD_BYTES]; /* it is only for this one; or "" */
+    char system[LOG_PHRASE_BYTES]; /* with its options */
+    char product[LOG_WORD_BYTES];  /* it is only for this one; or "" */
 };
 
 enum { LOG_RUNNERS_MAX = 2 };
 
 struct log_system {
-    const char *path;            /* of its file */
-    char name[LOG_WORD_BYTES];   /* of its file, without .logs */
-    char title[LOG_WORDS_BYTES]; /* `# logs: etcd` */
-    enum log_leading leading;
-    char together_in[LOG_WORDS_BYTES]; /* those words, or "" */
+    const char *path;             /* of its file */
+    char name[LOG_WORD_BYTES];    /* of its file, without .logs */
+    char title[LOG_PHRASE_BYTES]; /* `# logs: etcd` */
+    enum leadership_model leadership_model;
+    char together_in[LOG_PHRASE_BYTES]; /* those words, or "" */
     bool has_shards;            /* `= shards`: each has a leader of its own, and no line names it */
     char term[LOG_WORD_BYTES];  /* `= term epoch`: its word for a term; "term" */
     char minor[LOG_WORD_BYTES]; /* `= minor metadata`: groups with this word are told of last */
-    char relies_on[LOG_WORDS_BYTES]; /* `= relies on etcd consul`: their causes count; each name is
+    char relies_on[LOG_PHRASE_BYTES]; /* `= relies on etcd consul`: their causes count; each name is
                                         followed by a blank */
-    char embeds[LOG_WORDS_BYTES];    /* `= embeds postgresql`: in the same form */
-    char borrows[LOG_WORDS_BYTES]; /* `= borrows vault`: its causes count in members' logs; or "" */
+    char embeds[LOG_PHRASE_BYTES];    /* `= embeds postgresql`: in the same form */
+    char
+        borrows[LOG_PHRASE_BYTES]; /* `= borrows vault`: its causes count in members' logs; or "" */
     struct log_runner runners[LOG_RUNNERS_MAX];
     int runner_count;
-    char sentinel[LOG_WORD_BYTES]; /* `= sentinel operator`: its word for one; "sentinel" */
-    char reads[LOG_WORDS_BYTES]; /* `= reads valkey`: other names for --system, in the same form */
-    char writer_keys[LOG_WORDS_BYTES]; /* `= writer in node.name`: in the same form */
-    bool is_common;                    /* `= common`: no system, but causes that strike any */
+    char sentinel[LOG_WORD_BYTES];  /* `= sentinel operator`: its word for one; "sentinel" */
+    char aliases[LOG_PHRASE_BYTES]; /* `= reads valkey`: other names for --system, in the same form
+                                     */
+    char writer_keys[LOG_PHRASE_BYTES]; /* `= writer in node.name`: in the same form */
+    bool is_common;                     /* `= common`: no system, but causes that strike any */
 };
 
 /* Does the sentence of the rule have this field, such as "{who}"? */
-static inline bool rule_says(const struct log_rule *rule, const char *field) {
-    return rule->says != NULL && strstr(rule->says, field) != NULL;
+static inline bool rule_description_has(const struct log_rule *rule, const char *field) {
+    return rule->description != NULL && strstr(rule->description, field) != NULL;
 }
 
 /* Does the rule only state names, rather than an event? */
 static inline bool rule_only_declares(const struct log_rule *rule) {
     const uint32_t declaring =
         MEANS(NOTE) | MEANS(SAME) | MEANS(SENTINEL) | MEANS(PRODUCT) | MEANS(FOREIGN);
-    return (rule->means & ~declaring) == 0 && rule->sends[0] == '\0' && rule->receives[0] == '\0';
+    return (rule->meanings & ~declaring) == 0 && rule->sends[0] == '\0' &&
+           rule->receives[0] == '\0';
 }
 
 struct rule_file {
@@ -172,7 +177,7 @@ enum err rules_read(struct rule_file *self, struct slice path, struct slice text
 void rules_free(struct rule_file *self);
 
 /* Is the system in a list such as `relies_on`? */
-bool rules_among(const struct log_system *system, const char *names);
+bool rules_is_listed(const struct log_system *system, const char *names);
 
 /* Do these rules read the logs of the system with this name? */
-bool rules_answer_to(const struct log_system *system, const char *name);
+bool rules_has_name(const struct log_system *system, const char *name);

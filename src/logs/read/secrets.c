@@ -23,7 +23,7 @@ static struct character character_at(char *at) {
     const size_t backslashes = strspn(at, "\\");
     at += backslashes;
 
-    if (backslashes > 0 && text_starts(at, "u00") && isxdigit((unsigned char)at[3]) &&
+    if (backslashes > 0 && text_starts_with(at, "u00") && isxdigit((unsigned char)at[3]) &&
         isxdigit((unsigned char)at[4])) {
         const char digits[] = { at[3], at[4], '\0' };
         const char value = (char)strtol(digits, NULL, 16);
@@ -40,7 +40,7 @@ static bool is_end_or(char *at, const char *characters) {
 }
 
 /* Consumes the next character if it is one of these. */
-static bool take(char **at, const char *characters) {
+static bool consume(char **at, const char *characters) {
     const struct character next = character_at(*at);
     if (next.value == '\0' || strchr(characters, next.value) == NULL)
         return false;
@@ -50,26 +50,26 @@ static bool take(char **at, const char *characters) {
 }
 
 /* Consumes as many of these characters as there are.  Returns whether there was one. */
-static bool take_all(char **at, const char *characters) {
+static bool consume_all(char **at, const char *characters) {
     const char *start = *at;
-    while (take(at, characters))
+    while (consume(at, characters))
         continue;
     return *at > start;
 }
 
 /* Does a string end here, which holds the text before it? */
 static bool ends_string(char *at) {
-    if (!take_all(&at, "\""))
+    if (!consume_all(&at, "\""))
         return false;
 
-    (void)take_all(&at, "}]");
-    return take(&at, ",") ? is_end_or(at, "\" {") : is_end_or(at, " \t\"");
+    (void)consume_all(&at, "}]");
+    return consume(&at, ",") ? is_end_or(at, "\" {") : is_end_or(at, " \t\"");
 }
 
 /* The end of a word, which is at a blank, at one of the `stops`, or where its string ends. */
 static char *end_of_word(char *at, const char *stops) {
     while (!is_end_or(at, " \t") && !is_end_or(at, stops) && !ends_string(at)) {
-        if (!take_all(&at, "\""))
+        if (!consume_all(&at, "\""))
             at = character_at(at).end;
     }
 
@@ -77,7 +77,7 @@ static char *end_of_word(char *at, const char *stops) {
 }
 
 /* Returns `end`. */
-static char *hide(char *start, char *end) {
+static char *redact(char *start, char *end) {
     memset(start, '*', (size_t)(end - start));
     return end;
 }
@@ -85,7 +85,7 @@ static char *hide(char *start, char *end) {
 /* ---- the values of keys ---------------------------------------------------------------------- */
 
 /* Counts the quotes from *at on that are escaped as often as the opening one, and consumes them. */
-static size_t take_quotes_like(char **at, struct character opening) {
+static size_t consume_quotes_like(char **at, struct character opening) {
     /* Each backslash of the value itself takes up so many. */
     const size_t per_backslash = 2 * (opening.backslashes + 1);
 
@@ -98,56 +98,56 @@ static size_t take_quotes_like(char **at, struct character opening) {
 }
 
 /* Hides the value whose opening quote is at `at`, and returns its end. */
-static char *hide_quoted(char *at) {
+static char *redact_quoted(char *at) {
     const struct character opening = character_at(at);
 
     /* In a cell of CSV all quotes are doubled. */
-    const bool is_doubled = text_starts(at, "\"\"") && (at[2] == '"' || !ends_string(at));
+    const bool is_doubled = text_starts_with(at, "\"\"") && (at[2] == '"' || !ends_string(at));
     const size_t width = is_doubled ? 2 : 1;
     char *start = opening.end + is_doubled, *end = start;
 
     for (at = start; *at != '\0'; end = at) {
         /* Two quotes in a row stand for one within the value. */
-        const size_t quotes = take_quotes_like(&at, opening);
+        const size_t quotes = consume_quotes_like(&at, opening);
         if (quotes / width % 2 == 1) {
             const size_t backslashes = strspn(end, "\\");
-            return hide(start, end + backslashes - opening.backslashes);
+            return redact(start, end + backslashes - opening.backslashes);
         }
 
         if (quotes == 0)
             at = character_at(at).end;
     }
 
-    return hide(start, end);
+    return redact(start, end);
 }
 
 /* Hides the value, if any, of the key that ends at `at`.  Returns where to search on. */
-static char *hide_value(char *at) {
-    const bool is_key_quoted = take_all(&at, "\"'");
-    (void)take_all(&at, " \t");
-    const bool has_equals = take(&at, "=");
-    const bool has_colon = !has_equals && take(&at, ":");
+static char *redact_value(char *at) {
+    const bool is_key_quoted = consume_all(&at, "\"'");
+    (void)consume_all(&at, " \t");
+    const bool has_equals = consume(&at, "=");
+    const bool has_colon = !has_equals && consume(&at, ":");
     if (is_key_quoted && !has_equals && !has_colon)
         return at;
 
-    (void)take(&at, ">");
-    const bool has_blank = take_all(&at, " \t");
+    (void)consume(&at, ">");
+    const bool has_blank = consume_all(&at, " \t");
     const struct character first = character_at(at);
 
     if (first.value == '"' || first.value == '\'') {
         const bool is_missing = !is_key_quoted && !is_blank(*first.end) && ends_string(at);
-        return is_missing ? at : hide_quoted(at);
+        return is_missing ? at : redact_quoted(at);
     }
 
     if (is_key_quoted && first.value == '[')
-        return hide(first.end, first.end + strcspn(first.end, "]"));
+        return redact(first.end, first.end + strcspn(first.end, "]"));
     if (is_key_quoted)
-        return hide(at, end_of_word(at, ",{}"));
+        return redact(at, end_of_word(at, ",{}"));
 
-    return has_equals || (has_colon && !has_blank) ? hide(at, end_of_word(at, "")) : at;
+    return has_equals || (has_colon && !has_blank) ? redact(at, end_of_word(at, "")) : at;
 }
 
-static void hide_values(char *line) {
+static void redact_values(char *line) {
     /* Every line is searched, and the `w` is the rarest letter of the keys. */
     const size_t before = strlen("pass");
     for (char *at = line; (at = strpbrk(at, "wW")) != NULL;) {
@@ -155,9 +155,9 @@ static void hide_values(char *line) {
             at >= line + before && strncasecmp(at - before, "pass", before) == 0;
 
         if (follows_pass && strncasecmp(at, "word", strlen("word")) == 0)
-            at = hide_value(at + strlen("word"));
+            at = redact_value(at + strlen("word"));
         else if (follows_pass && strncasecmp(at, "wd", strlen("wd")) == 0)
-            at = hide_value(at + strlen("wd"));
+            at = redact_value(at + strlen("wd"));
         else
             at++;
     }
@@ -167,9 +167,9 @@ static void hide_values(char *line) {
 
 /* If "://" stands here, returns its end; otherwise NULL. */
 static char *after_scheme(char *at) {
-    for (const char *wanted = "://"; *wanted != '\0'; wanted++) {
+    for (const char *expected = "://"; *expected != '\0'; expected++) {
         const struct character next = character_at(at);
-        if (next.value != *wanted)
+        if (next.value != *expected)
             return NULL;
         at = next.end;
     }
@@ -178,14 +178,14 @@ static char *after_scheme(char *at) {
 }
 
 /* Hides the password, if any, of the URL whose "://" ends at `at`. */
-static void hide_in_url(char *at) {
+static void redact_in_url(char *at) {
     char *start = end_of_word(at, ":/[");
-    if (!take(&start, ":"))
+    if (!consume(&start, ":"))
         return;
 
     /* A number before a path, or before the next host of a list, is a port. */
     at = start;
-    if (take_all(&at, "0123456789") && is_end_or(at, "/,"))
+    if (consume_all(&at, "0123456789") && is_end_or(at, "/,"))
         return;
 
     /* People do not escape an `@` in a password, so the last one counts. */
@@ -194,23 +194,23 @@ static void hide_in_url(char *at) {
         at = end_of_word(at, ":@");
         if (character_at(at).value == '@')
             end = at;
-    } while (after_scheme(at) == NULL && take(&at, ":@"));
+    } while (after_scheme(at) == NULL && consume(&at, ":@"));
 
-    (void)hide(start, end);
+    (void)redact(start, end);
 }
 
-static void hide_in_urls(char *line) {
+static void redact_in_urls(char *line) {
     if (strchr(line, '@') == NULL)
         return;
 
     for (char *colon = line; (colon = strchr(colon, ':')) != NULL; colon++) {
         char *user = colon[1] == '/' || colon[1] == '\\' ? after_scheme(colon) : NULL;
         if (user != NULL)
-            hide_in_url(user);
+            redact_in_url(user);
     }
 }
 
-void secrets_hide(char *line) {
-    hide_in_urls(line);
-    hide_values(line);
+void secrets_redact(char *line) {
+    redact_in_urls(line);
+    redact_values(line);
 }

@@ -43,7 +43,7 @@ const char *slice_find(struct slice slice, struct slice part) {
     return find_in_vector(last, part);
 }
 
-bool slice_among(struct slice slice, const char *words) {
+bool slice_in_list(struct slice slice, const char *words) {
     while (*words != '\0') {
         const char *end = strchr(words, ' ');
         if (slice.length > 0 && *slice.data == *words &&

@@ -39,7 +39,7 @@ static inline bool slice_is(struct slice slice, const char *string) {
 const char *slice_find(struct slice slice, struct slice part);
 
 /* Is it one of these words?  Each is followed by a blank: "ts time ". */
-bool slice_among(struct slice slice, const char *words);
+bool slice_in_list(struct slice slice, const char *words);
 
 /* Bytes that the compiler compares in one instruction, where the processor has one. */
 typedef char byte_vector __attribute__((vector_size(16)));

@@ -22,7 +22,7 @@ static const char *base_of(const char *path) {
 /* The folders of a path, with the final slash and without a leading "./". */
 static struct slice folder_of(const char *path) {
     const char *base = base_of(path);
-    while (text_starts(path, "./") && path < base)
+    while (text_starts_with(path, "./") && path < base)
         path += 2;
     return slice_between(path, base);
 }
@@ -72,13 +72,13 @@ static struct slice name_of(const char *path) {
         /* The name ends before a date or a known extension. */
         const struct slice word = { at + 1, strcspn(at + 1, ".-_") };
         if (is_date(word.data) ||
-            (*at == '.' && slice_among(word, "log txt json jsonl out err gz zst xz bz2 ")))
+            (*at == '.' && slice_in_list(word, "log txt json jsonl out err gz zst xz bz2 ")))
             break;
 
         /* It also ends before a final number of rotation, as in a.1 or a.1.gz. */
         const char *end = skip_digits(word.data);
         if (*at == '.' && end > word.data &&
-            (*end == '\0' || slice_among(slice_of(end), ".gz .zst .xz .bz2 ")))
+            (*end == '\0' || slice_in_list(slice_of(end), ".gz .zst .xz .bz2 ")))
             break;
     }
 
@@ -108,7 +108,7 @@ static struct slice pod_of(const char *path) {
 /* ---- stems: the part of a path that names the member ----------------------------------------- */
 
 /* Do they differ only in a final letter or number, like A and B or db1 and db2? */
-static bool of_a_series(struct slice a, struct slice b) {
+static bool are_in_series(struct slice a, struct slice b) {
     if (slice_equal(a, b) || a.length == 0 || b.length == 0)
         return false;
 
@@ -135,13 +135,13 @@ static bool named_by_folder(const char *const *paths, size_t count, const struct
         all_numbers &= skip_digits(stems[i].data) == stems[i].data + stems[i].length;
         for (size_t j = 0; j < i && j < COMPARED_MAX; j++) {
             const struct slice a = folder_of(paths[i]), b = folder_of(paths[j]);
-            names_in_series |= of_a_series(stems[i], stems[j]);
+            names_in_series |= are_in_series(stems[i], stems[j]);
             if (slice_equal(a, b))
                 continue;
 
             several_folders = true;
             name_twice |= text_equal(base_of(paths[i]), base_of(paths[j]));
-            folders_in_series |= of_a_series(last_of(a, '/'), last_of(b, '/'));
+            folders_in_series |= are_in_series(last_of(a, '/'), last_of(b, '/'));
         }
     }
 
@@ -240,7 +240,7 @@ static const char *rotation_of(const char *path) {
     return at;
 }
 
-bool stems_skip_a_part(const char *older, const char *newer) {
+bool stems_has_rotation_gap(const char *older, const char *newer) {
     enum { PARTS_MAX = 100 }; /* a larger number is a date or an id */
     const char *older_number = rotation_of(older), *newer_number = rotation_of(newer);
     const unsigned long long number = strtoull(older_number, NULL, 10);

@@ -14,7 +14,7 @@ void stems_find(const char *const *paths, size_t count, struct slice *out);
 bool stems_same_rotation(const char *a, const char *b);
 
 /* Do the numbers of these two parts of one rotated log show that another belongs between them? */
-bool stems_skip_a_part(const char *older, const char *newer);
+bool stems_has_rotation_gap(const char *older, const char *newer);
 
 /* Is `a` the older part of a rotated log, going by the names alone?  `.3` is older than `.2`, which
  * is older than no suffix.  Dates sort as usual. */

@@ -39,7 +39,7 @@ char *pool_copy(struct pool *self, struct slice text) {
 }
 
 /* The slot that holds the name, or the free one for it.  The hash is FNV-1a.  `capacity` is a
- * power of two, and pool_name() keeps slots free, so the probing ends. */
+ * power of two, and pool_intern() keeps slots free, so the probing ends. */
 static const char **slot_of(const char **names, size_t capacity, struct slice text) {
     uint32_t hash = 2166136261u;
     for (size_t i = 0; i < text.length; i++)
@@ -51,7 +51,7 @@ static const char **slot_of(const char **names, size_t capacity, struct slice te
     return &names[i];
 }
 
-const char *pool_name(struct pool *self, struct slice text) {
+const char *pool_intern(struct pool *self, struct slice text) {
     if (text.length == 0)
         return no_name;
     if (2 * self->name_count >= self->name_capacity) {

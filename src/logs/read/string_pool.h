@@ -17,7 +17,7 @@ struct pool {
 char *pool_copy(struct pool *self, struct slice text);
 
 /* An interned copy: equal texts give the same pointer.  Returns NULL if memory runs out. */
-const char *pool_name(struct pool *self, struct slice text);
+const char *pool_intern(struct pool *self, struct slice text);
 
 /* Frees all its strings, and leaves it empty. */
 void pool_free(struct pool *self);

@@ -17,15 +17,15 @@ enum { YEAR_FIRST = 1970, YEAR_LAST = 2200, ZONE_MAX_H = 14 };
 
 /* The take functions advance *at past what they read, and leave it unchanged on failure. */
 
-static bool take(const char **at, char c) {
+static bool consume(const char **at, char c) {
     if (**at != c)
         return false;
     ++*at;
     return true;
 }
 
-/* Consumes exactly so many digits into *out, if their value is from `least` to `most`. */
-static bool take_number(const char **at, int digits, int least, int most, int *out) {
+/* Consumes exactly so many digits into *out, if their value is from `min` to `max`. */
+static bool consume_number(const char **at, int digits, int min, int max, int *out) {
     int value = 0;
     for (int i = 0; i < digits; i++) {
         if (!is_digit((*at)[i]))
@@ -33,7 +33,7 @@ static bool take_number(const char **at, int digits, int least, int most, int *o
         value = value * 10 + ((*at)[i] - '0');
     }
 
-    if (value < least || value > most)
+    if (value < min || value > max)
         return false;
 
     *at += digits;
@@ -41,17 +41,17 @@ static bool take_number(const char **at, int digits, int least, int most, int *o
     return true;
 }
 
-static bool take_year(const char **at, struct stamp *out) {
-    return take_number(at, 4, YEAR_FIRST, YEAR_LAST, &out->year);
+static bool consume_year(const char **at, struct timestamp *out) {
+    return consume_number(at, 4, YEAR_FIRST, YEAR_LAST, &out->year);
 }
 
-static bool take_day(const char **at, struct stamp *out) {
-    return take_number(at, 2, 1, 31, &out->day) || take_number(at, 1, 1, 9, &out->day);
+static bool consume_day(const char **at, struct timestamp *out) {
+    return consume_number(at, 2, 1, 31, &out->day) || consume_number(at, 1, 1, 9, &out->day);
 }
 
 /* Consumes one of the names, in full or its first three letters.  Returns its position from 1, or
  * 0. */
-static int take_name(const char **at, const char (*names)[10], int count) {
+static int consume_name(const char **at, const char (*names)[10], int count) {
     const char *word = *at;
     if (!is_upper(word[0]) || !is_lower(word[1]) || !is_lower(word[2]))
         return 0;
@@ -70,24 +70,24 @@ static int take_name(const char **at, const char (*names)[10], int count) {
     return 0;
 }
 
-static bool take_month_name(const char **at, struct stamp *out) {
+static bool consume_month_name(const char **at, struct timestamp *out) {
     static const char months[][10] = { "January",   "February", "March",    "April",
                                        "May",       "June",     "July",     "August",
                                        "September", "October",  "November", "December" };
-    out->month = take_name(at, months, COUNT_OF(months));
+    out->month = consume_name(at, months, COUNT_OF(months));
     return out->month != 0;
 }
 
 /* Consumes "Tue " or "Tuesday, ". */
-static bool take_weekday(const char **at) {
+static bool consume_weekday(const char **at) {
     static const char days[][10] = { "Monday", "Tuesday",  "Wednesday", "Thursday",
                                      "Friday", "Saturday", "Sunday" };
     const char *end = *at;
-    if (take_name(&end, days, COUNT_OF(days)) == 0)
+    if (consume_name(&end, days, COUNT_OF(days)) == 0)
         return false;
 
-    (void)take(&end, ',');
-    if (!take(&end, ' '))
+    (void)consume(&end, ',');
+    if (!consume(&end, ' '))
         return false;
 
     *at = end;
@@ -95,7 +95,7 @@ static bool take_weekday(const char **at) {
 }
 
 /* Consumes what stands between a date and its time: blanks, ", " or " @ ". */
-static inline bool take_gap(const char **at) {
+static inline bool consume_gap(const char **at) {
     const char *end = *at + (**at == ',');
     if (!is_blank(*end))
         return false;
@@ -109,19 +109,20 @@ static inline bool take_gap(const char **at) {
 
 /* Does a line begin right behind this "AM" or "PM", as in a copy from Rancher?  A host such as
  * "PM01" follows a stamp of syslog, which has no year. */
-static bool is_glued(const char *word, const struct stamp *stamp) {
+static bool is_joined_to_next_line(const char *word, const struct timestamp *timestamp) {
     const char *next = word + 2;
     const bool is_klog = strchr("IWEF", *next) != NULL && skip_digits(next + 1) == next + 5;
     const bool is_number = is_digit(*next) && strchr("-/:", *skip_digits(next)) != NULL;
-    return word[1] == 'M' && stamp->year != 0 && (is_klog || is_number || is_lower(*next));
+    return word[1] == 'M' && timestamp->year != 0 && (is_klog || is_number || is_lower(*next));
 }
 
 /* Reads the " PM" that may follow a time of day.  Returns its end, or `at` if there is none. */
-static inline const char *read_half_of_day(const char *at, int hour, struct stamp *out) {
+static inline const char *read_am_pm(const char *at, int hour, struct timestamp *out) {
     const char *word = at + (*at == ' ');
     const bool is_pm = *word == 'P' || *word == 'p';
     if ((!is_pm && *word != 'A' && *word != 'a') || (word[1] != 'M' && word[1] != 'm') ||
-        (is_word_char(word[2]) && !is_glued(word, out)) || word[2] == '-' || hour < 1 || hour > 12)
+        (is_word_char(word[2]) && !is_joined_to_next_line(word, out)) || word[2] == '-' ||
+        hour < 1 || hour > 12)
         return at;
 
     out->day_us += (hour % 12 + (is_pm ? 12 : 0) - hour) * HOUR_US;
@@ -130,18 +131,18 @@ static inline const char *read_half_of_day(const char *at, int hour, struct stam
 
 /* Reads a time of day such as "07:08:09.250" or "7:08:09 PM".  Like all read functions here it
  * returns the end of what it has read, or NULL. */
-static const char *read_clock(const char *at, struct stamp *out) {
+static const char *read_time_of_day(const char *at, struct timestamp *out) {
     int hour, minute, second;
     /* Second 60 is a leap second. */
-    if (!(take_number(&at, 2, 0, 23, &hour) || take_number(&at, 1, 0, 9, &hour)) ||
-        !take(&at, ':') || !take_number(&at, 2, 0, 59, &minute) || !take(&at, ':') ||
-        !take_number(&at, 2, 0, 60, &second) || is_digit(*at))
+    if (!(consume_number(&at, 2, 0, 23, &hour) || consume_number(&at, 1, 0, 9, &hour)) ||
+        !consume(&at, ':') || !consume_number(&at, 2, 0, 59, &minute) || !consume(&at, ':') ||
+        !consume_number(&at, 2, 0, 60, &second) || is_digit(*at))
         return NULL;
 
     out->day_us = ((hour * 60 + minute) * 60 + second) * US_PER_S;
-    out->grain_us = (int32_t)US_PER_S;
+    out->resolution_us = (int32_t)US_PER_S;
     if ((*at != '.' && *at != ',') || !is_digit(at[1]))
-        return read_half_of_day(at, hour, out);
+        return read_am_pm(at, hour, out);
 
     /* The fraction is read to microseconds, and further digits are skipped. */
     int32_t part = 0;
@@ -149,46 +150,46 @@ static const char *read_clock(const char *at, struct stamp *out) {
     for (at++; digits < 6 && is_digit(*at); at++, digits++)
         part = part * 10 + (*at - '0');
 
-    static const int32_t grains[] = { 1000000, 100000, 10000, 1000, 100, 10, 1 };
-    out->grain_us = grains[digits];
-    out->day_us += (int64_t)part * out->grain_us;
-    return read_half_of_day(skip_digits(at), hour, out);
+    static const int32_t resolutions[] = { 1000000, 100000, 10000, 1000, 100, 10, 1 };
+    out->resolution_us = resolutions[digits];
+    out->day_us += (int64_t)part * out->resolution_us;
+    return read_am_pm(skip_digits(at), hour, out);
 }
 
 /* Reads a zone as a number, from its sign on: "+01:00", "-0700", "+03".  Returns its end, or
  * NULL. */
-static const char *read_offset(const char *at, struct stamp *out) {
+static const char *read_offset(const char *at, struct timestamp *out) {
     const int sign = *at++ == '-' ? -1 : 1;
     int hours, minutes = 0;
-    if (!take_number(&at, 2, 0, ZONE_MAX_H, &hours))
+    if (!consume_number(&at, 2, 0, ZONE_MAX_H, &hours))
         return NULL;
 
     /* The minutes are optional.  Real zones have 00, 15, 30 or 45; anything else is no zone. */
     const char *after_colon = at + (*at == ':');
-    if (take_number(&after_colon, 2, 0, 45, &minutes))
+    if (consume_number(&after_colon, 2, 0, 45, &minutes))
         at = after_colon;
     if (is_word_char(*at) || minutes % 15 != 0)
         return NULL;
 
-    out->zoned = true;
+    out->has_zone = true;
     out->zone_s = sign * (hours * 60 + minutes) * 60;
     return at;
 }
 
 /* Reads a zone as a name, such as "UTC" or "CEST", and returns its end or NULL.  An ambiguous
  * name (CST, IST, BST), or one after a numeric zone, is skipped without setting the zone. */
-static const char *read_zone_name(const char *at, struct stamp *out) {
-    enum { SEVERAL = 99 };
+static const char *read_zone_name(const char *at, struct timestamp *out) {
+    enum { AMBIGUOUS = 99 };
     static const struct {
         char name[5];
         int8_t hours;
-    } zones[] = { { "UTC", 0 },       { "GMT", 0 },      { "WET", 0 },   { "WEST", 1 },
-                  { "CET", 1 },       { "CEST", 2 },     { "EET", 2 },   { "EEST", 3 },
-                  { "MSK", 3 },       { "HKT", 8 },      { "JST", 9 },   { "KST", 9 },
-                  { "AEST", 10 },     { "AEDT", 11 },    { "NZST", 12 }, { "NZDT", 13 },
-                  { "EDT", -4 },      { "EST", -5 },     { "CDT", -5 },  { "MDT", -6 },
-                  { "MST", -7 },      { "PDT", -7 },     { "PST", -8 },  { "CST", SEVERAL },
-                  { "IST", SEVERAL }, { "BST", SEVERAL } };
+    } zones[] = { { "UTC", 0 },         { "GMT", 0 },        { "WET", 0 },   { "WEST", 1 },
+                  { "CET", 1 },         { "CEST", 2 },       { "EET", 2 },   { "EEST", 3 },
+                  { "MSK", 3 },         { "HKT", 8 },        { "JST", 9 },   { "KST", 9 },
+                  { "AEST", 10 },       { "AEDT", 11 },      { "NZST", 12 }, { "NZDT", 13 },
+                  { "EDT", -4 },        { "EST", -5 },       { "CDT", -5 },  { "MDT", -6 },
+                  { "MST", -7 },        { "PDT", -7 },       { "PST", -8 },  { "CST", AMBIGUOUS },
+                  { "IST", AMBIGUOUS }, { "BST", AMBIGUOUS } };
     const char *end = at;
     while (is_upper(*end) && end - at < 4)
         end++;
@@ -199,10 +200,10 @@ static const char *read_zone_name(const char *at, struct stamp *out) {
     for (size_t i = 0; i < COUNT_OF(zones); i++) {
         if (*at != *zones[i].name || !slice_is(slice_between(at, end), zones[i].name))
             continue;
-        if (out->zoned || zones[i].hours == SEVERAL)
+        if (out->has_zone || zones[i].hours == AMBIGUOUS)
             return end;
 
-        out->zoned = true;
+        out->has_zone = true;
         out->zone_s = zones[i].hours * 3600;
         return end;
     }
@@ -212,9 +213,9 @@ static const char *read_zone_name(const char *at, struct stamp *out) {
 
 /* Reads the zone after a time: "Z", or an offset, a name or both.  Returns its end, or `at` if
  * there is none. */
-static const char *read_zone(const char *at, struct stamp *out) {
+static const char *read_zone(const char *at, struct timestamp *out) {
     if (*at == 'Z') {
-        out->zoned = true;
+        out->has_zone = true;
         return at + 1;
     }
 
@@ -230,144 +231,147 @@ static const char *read_zone(const char *at, struct stamp *out) {
 
 /* Reads a stamp such as "2024-03-05T07:08:09.250+01:00", "2024/03/05 07:08:09" or "2024-03-05 @
  * 07:08:09.250".  Returns its end, or NULL. */
-static const char *read_year_first(const char *at, struct stamp *out) {
-    if (!take_year(&at, out))
+static const char *read_year_first(const char *at, struct timestamp *out) {
+    if (!consume_year(&at, out))
         return NULL;
 
     const char between = *at++;
     if ((between != '-' && between != '/' && between != '.') ||
-        !(take_number(&at, 2, 1, 12, &out->month) || take_number(&at, 1, 1, 9, &out->month) ||
-          take_month_name(&at, out)) ||
-        !take(&at, between) || !take_day(&at, out))
+        !(consume_number(&at, 2, 1, 12, &out->month) || consume_number(&at, 1, 1, 9, &out->month) ||
+          consume_month_name(&at, out)) ||
+        !consume(&at, between) || !consume_day(&at, out))
         return NULL;
 
-    const bool has_t = take(&at, 'T');
-    if (!has_t && !take_gap(&at) && !take(&at, '_') && !take(&at, '-'))
+    const bool has_t = consume(&at, 'T');
+    if (!has_t && !consume_gap(&at) && !consume(&at, '_') && !consume(&at, '-'))
         return NULL;
 
-    at = read_clock(at, out);
+    at = read_time_of_day(at, out);
     if (at == NULL)
         return NULL;
     /* With a `T` and a numeric zone it is the form that rsyslog and journalctl write. */
     if (has_t && (*at == '+' || *at == '-'))
-        out->form = STAMP_SYSLOG;
+        out->form = TIMESTAMP_SYSLOG;
 
     return read_zone(at, out);
 }
 
 /* Takes a month as Chinese and Japanese locales write it: a number and the sign U+6708. */
-static bool take_numbered_month(const char **at, struct stamp *out) {
-    return (take_number(at, 2, 1, 12, &out->month) || take_number(at, 1, 1, 9, &out->month)) &&
-           take(at, '\xe6') && take(at, '\x9c') && take(at, '\x88');
+static bool consume_numbered_month(const char **at, struct timestamp *out) {
+    return (consume_number(at, 2, 1, 12, &out->month) ||
+            consume_number(at, 1, 1, 9, &out->month)) &&
+           consume(at, '\xe6') && consume(at, '\x9c') && consume(at, '\x88');
 }
 
 /* Reads a stamp such as "Mar  5 07:08:09", "Mar  5 07:08:09 UTC 2024" or "Mar 5, 2024 @
  * 07:08:09.250".  Returns its end, or NULL. */
-static const char *read_month_first(const char *at, struct stamp *out) {
-    if (!(take_month_name(&at, out) || take_numbered_month(&at, out)) || !take(&at, ' '))
+static const char *read_month_first(const char *at, struct timestamp *out) {
+    if (!(consume_month_name(&at, out) || consume_numbered_month(&at, out)) || !consume(&at, ' '))
         return NULL;
 
     /* Syslog pads a day of one digit with a second blank. */
-    (void)take(&at, ' ');
-    if (!take_day(&at, out))
+    (void)consume(&at, ' ');
+    if (!consume_day(&at, out))
         return NULL;
 
-    if (is_lower(at[0]) && is_lower(at[1]) && slice_among((struct slice){ at, 2 }, "st nd rd th "))
+    if (is_lower(at[0]) && is_lower(at[1]) &&
+        slice_in_list((struct slice){ at, 2 }, "st nd rd th "))
         at += 2;
 
-    out->form = STAMP_SYSLOG;
-    (void)take(&at, ',');
-    if (!take_gap(&at) || (take_year(&at, out) && !take_gap(&at)))
+    out->form = TIMESTAMP_SYSLOG;
+    (void)consume(&at, ',');
+    if (!consume_gap(&at) || (consume_year(&at, out) && !consume_gap(&at)))
         return NULL;
 
-    at = read_clock(at, out);
+    at = read_time_of_day(at, out);
     if (at == NULL)
         return NULL;
 
     /* This is syslog's form, unless a year follows the time, as in the output of date(1). */
     at = read_zone(at, out);
     const char *year = at;
-    struct stamp dated = *out;
-    if (out->year != 0 || !take(&year, ' ') || !take_year(&year, &dated) || is_word_char(*year))
+    struct timestamp has_year = *out;
+    if (out->year != 0 || !consume(&year, ' ') || !consume_year(&year, &has_year) ||
+        is_word_char(*year))
         return at;
 
-    *out = dated;
-    out->form = STAMP_PLAIN;
+    *out = has_year;
+    out->form = TIMESTAMP_PLAIN;
     return year;
 }
 
 /* Reads a stamp whose year comes last: "05 Mar 2024 07:08:09.250" (Redis, once without the year),
  * "5-Mar-2024::07:08:09" (Erlang), "05.03.2024 07:08:09" or "3/5/24, 7:08:09 AM". */
-static const char *read_year_last(const char *at, struct stamp *out) {
-    if (!take_day(&at, out))
+static const char *read_year_last(const char *at, struct timestamp *out) {
+    if (!consume_day(&at, out))
         return NULL;
 
     const char between = *at++;
     if (between != ' ' && between != '-' && between != '/' && between != '.')
         return NULL;
 
-    const bool is_named = take_month_name(&at, out);
+    const bool is_named = consume_month_name(&at, out);
     if (!is_named) {
         const int first = out->day;
-        if (between == ' ' || !take_day(&at, out) || (first > 12 && out->day > 12))
+        if (between == ' ' || !consume_day(&at, out) || (first > 12 && out->day > 12))
             return NULL;
 
         const int second = out->day;
         const bool day_first = first > 12 || (between == '.' && second <= 12);
         out->month = day_first ? second : first;
         out->day = day_first ? first : second;
-        out->either_order = between != '.';
+        out->is_order_ambiguous = between != '.';
     }
 
-    if (!take(&at, between))
+    if (!consume(&at, between))
         return NULL;
-    if (!take_year(&at, out)) {
+    if (!consume_year(&at, out)) {
         if (between == ' ')
-            return read_clock(at, out);
-        if (!take_number(&at, 2, 0, 99, &out->year))
+            return read_time_of_day(at, out);
+        if (!consume_number(&at, 2, 0, 99, &out->year))
             return NULL;
         out->year += 2000;
     }
 
-    if (take(&at, ':'))
-        (void)take(&at, ':');
-    else if (!take_gap(&at))
+    if (consume(&at, ':'))
+        (void)consume(&at, ':');
+    else if (!consume_gap(&at))
         return NULL;
 
-    at = read_clock(at, out);
+    at = read_time_of_day(at, out);
     return at != NULL ? read_zone(at, out) : NULL;
 }
 
 /* Reads a stamp whose date has 6 or 8 digits: "240305  7:08:09" (MySQL), "20240305 07:08:09". */
-static const char *read_compact(const char *at, size_t digits, struct stamp *out) {
-    if (digits == 6 && take_number(&at, 2, 0, 69, &out->year))
+static const char *read_compact(const char *at, size_t digits, struct timestamp *out) {
+    if (digits == 6 && consume_number(&at, 2, 0, 69, &out->year))
         out->year += 2000;
-    else if (!take_year(&at, out))
+    else if (!consume_year(&at, out))
         return NULL;
 
-    if (!take_number(&at, 2, 1, 12, &out->month) || !take_number(&at, 2, 1, 31, &out->day) ||
-        (!take(&at, 'T') && !take_gap(&at)))
+    if (!consume_number(&at, 2, 1, 12, &out->month) || !consume_number(&at, 2, 1, 31, &out->day) ||
+        (!consume(&at, 'T') && !consume_gap(&at)))
         return NULL;
 
-    return read_clock(at, out);
+    return read_time_of_day(at, out);
 }
 
-const char *timestamp_read(const char *at, struct stamp *out) {
+const char *timestamp_read(const char *at, struct timestamp *out) {
     if (!is_digit(*at) && !is_upper(*at))
         return NULL;
 
-    *out = (struct stamp){ 0 };
-    const bool weekday = is_upper(*at) && take_weekday(&at);
+    *out = (struct timestamp){ 0 };
+    const bool weekday = is_upper(*at) && consume_weekday(&at);
     if (is_upper(*at) && !is_digit(at[1]))
         return read_month_first(at, out);
     if (is_upper(*at)) { /* klog: "I0305 07:08:09.250000" */
         /* The letter is the severity: info, warning, error or fatal.  Month and day follow. */
         const char level = *at++;
         if ((level != 'I' && level != 'W' && level != 'E' && level != 'F') ||
-            !take_number(&at, 2, 1, 12, &out->month) || !take_number(&at, 2, 1, 31, &out->day) ||
-            !take(&at, ' '))
+            !consume_number(&at, 2, 1, 12, &out->month) ||
+            !consume_number(&at, 2, 1, 31, &out->day) || !consume(&at, ' '))
             return NULL;
-        return read_clock(at, out);
+        return read_time_of_day(at, out);
     }
 
     const size_t digits = (size_t)(skip_digits(at) - at);
@@ -375,7 +379,7 @@ const char *timestamp_read(const char *at, struct stamp *out) {
         at = read_year_first(at, out);
         /* "Tue 2024-03-05 07:08:09 UTC" is what `journalctl -o short-full` writes. */
         if (weekday)
-            out->form = STAMP_SYSLOG;
+            out->form = TIMESTAMP_SYSLOG;
         return at;
     }
 
@@ -386,13 +390,13 @@ const char *timestamp_read(const char *at, struct stamp *out) {
     if (at[digits] != ':')
         return read_year_last(at, out);
 
-    out->form = STAMP_CLOCK;
-    at = read_clock(at, out);
+    out->form = TIMESTAMP_TIME_ONLY;
+    at = read_time_of_day(at, out);
     /* With a further colon it is something else, such as a MAC address. */
     return at != NULL && *at != ':' ? at : NULL;
 }
 
-const char *timestamp_read_epoch(const char *at, struct stamp *out) {
+const char *timestamp_read_epoch(const char *at, struct timestamp *out) {
     /* The number of whole digits (10, 13, 16 or 19) tells the unit, and a first digit from 1 to 4
      * means the years 2001 to 2128. */
     enum { SECOND_DIGITS = 10, US_DIGITS = 16, NS_DIGITS = 19 };
@@ -404,8 +408,8 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     if (*end == 'e' || *end == 'E') {
         int exponent;
         after += end[1] == '+' ? 2 : 1;
-        if (!take_number(&after, 2, 0, NS_DIGITS, &exponent) &&
-            !take_number(&after, 1, 0, 9, &exponent))
+        if (!consume_number(&after, 2, 0, NS_DIGITS, &exponent) &&
+            !consume_number(&after, 1, 0, 9, &exponent))
             return NULL;
         whole += exponent;
     }
@@ -416,7 +420,9 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
     /* The result is 1 January 1970 with the whole time in `day_us`.  Whatever the unit, the
      * first 16 digits, padded with zeros, are the microseconds.  Only a plain integer (after ==
      * point) gets a coarser grain for the digits that it lacks. */
-    *out = (struct stamp){ .year = YEAR_FIRST, .month = 1, .day = 1, .grain_us = 1, .zoned = true };
+    *out = (struct timestamp){
+        .year = YEAR_FIRST, .month = 1, .day = 1, .resolution_us = 1, .has_zone = true
+    };
     for (int digits = 0; digits < US_DIGITS; digits++) {
         if (at == point && at < end)
             at++;
@@ -424,14 +430,14 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
         if (at < end)
             out->day_us += *at++ - '0';
         else if (after == point)
-            out->grain_us *= 10; /* fractions omit trailing zeros */
+            out->resolution_us *= 10; /* fractions omit trailing zeros */
     }
 
     return after;
 }
 
 /* Time zones differ by multiples of this. */
-#define QUARTER_US (900 * US_PER_S)
+#define QUARTER_HOUR_US (900 * US_PER_S)
 
 /* A date without a year is in the year that brings it within this of a known time. */
 #define HALF_YEAR_US (183 * US_PER_DAY)
@@ -440,7 +446,7 @@ const char *timestamp_read_epoch(const char *at, struct stamp *out) {
 #define ZONE_MAX_US (14 * HOUR_US)
 
 /* To find a zone, adjacent lines that are this close are taken to be simultaneous. */
-#define NEIGHBOURS_US (5 * US_PER_S)
+#define ADJACENT_LINES_US (5 * US_PER_S)
 
 /* A line's date may be this much after the time when its file was last written. */
 #define AFTER_FILE_US (2 * US_PER_DAY)
@@ -475,169 +481,176 @@ int64_t timestamp_year_shift_us(int64_t time_us, int64_t near_us) {
 /* ---- the wall time of one stamp, counted as UTC ---------------------------------------------- */
 
 /* The time that a stamp shows, in this year and as if it were UTC. */
-static int64_t wall_in(const struct stamp *stamp, int year) {
-    return midnight_us(year, stamp->month, stamp->day) + stamp->day_us;
+static int64_t wall_time_in_year(const struct timestamp *timestamp, int year) {
+    return midnight_us(year, timestamp->month, timestamp->day) + timestamp->day_us;
 }
 
 /* The same for a stamp with a year.  Most lines have the date of the line before them. */
-static int64_t wall_dated(struct date_state *self, const struct stamp *stamp) {
-    const int date = (stamp->year * 100 + stamp->month) * 100 + stamp->day;
+static int64_t wall_time_cached(struct date_state *self, const struct timestamp *timestamp) {
+    const int date = (timestamp->year * 100 + timestamp->month) * 100 + timestamp->day;
     if (date != self->cached_date) {
         self->cached_date = date;
-        self->cached_midnight_us = midnight_us(stamp->year, stamp->month, stamp->day);
+        self->cached_midnight_us = midnight_us(timestamp->year, timestamp->month, timestamp->day);
     }
-    return self->cached_midnight_us + stamp->day_us;
+    return self->cached_midnight_us + timestamp->day_us;
 }
 
 /* The time that a stamp shows, as if it were UTC.  A missing year or date is taken from a nearby
  * time. */
-static int64_t wall_near(const struct stamp *stamp, int64_t near_us) {
-    if (stamp->year != 0)
-        return wall_in(stamp, stamp->year);
-    if (stamp->month == 0)
-        return stamp->day_us + rounded(near_us - stamp->day_us, US_PER_DAY);
+static int64_t wall_time_near(const struct timestamp *timestamp, int64_t near_us) {
+    if (timestamp->year != 0)
+        return wall_time_in_year(timestamp, timestamp->year);
+    if (timestamp->month == 0)
+        return timestamp->day_us + rounded(near_us - timestamp->day_us, US_PER_DAY);
 
     const int year = year_of(near_us);
-    const int64_t wall_us = wall_in(stamp, year);
+    const int64_t wall_us = wall_time_in_year(timestamp, year);
     if (llabs(wall_us - near_us) <= HALF_YEAR_US)
         return wall_us;
-    return wall_in(stamp, wall_us > near_us ? year - 1 : year + 1);
+    return wall_time_in_year(timestamp, wall_us > near_us ? year - 1 : year + 1);
 }
 
 /* Shifts the time of the previous line, and adds the shift to what the caller must apply to all
  * earlier lines. */
-static void move(struct date_state *self, int64_t by_us, int64_t *moved_us) {
+static void shift_earlier_lines(struct date_state *self, int64_t by_us, int64_t *shift_us) {
     self->last_us += by_us;
-    *moved_us += by_us;
+    *shift_us += by_us;
 }
 
 /* Returns the wall time of a stamp that lacks its year or its whole date.  The guess is near the
  * previous line, or else as late as the file's age allows.  If that corrects earlier lines,
- * their shift is added to *moved_us. */
-static int64_t wall_guessed(struct date_state *self, const struct stamp *stamp, int64_t *moved_us) {
+ * their shift is added to *shift_us. */
+static int64_t guess_wall_time(struct date_state *self, const struct timestamp *timestamp,
+                               int64_t *shift_us) {
     /* The latest that the line can be; the margin allows for an unknown zone. */
-    const int64_t latest_us = self->written_us + (stamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
-    if (stamp->month == 0)
+    const int64_t latest_us =
+        self->modified_us + (timestamp->month != 0 ? AFTER_FILE_US : ZONE_MAX_US);
+    if (timestamp->month == 0)
         /* The result is within half a day of the time given, so a first line is not after
          * latest_us. */
-        return wall_near(stamp, self->begun ? self->last_us : latest_us - US_PER_DAY / 2);
+        return wall_time_near(timestamp,
+                              self->has_timestamp ? self->last_us : latest_us - US_PER_DAY / 2);
 
-    int64_t wall_us = wall_near(stamp, self->begun ? self->last_us : latest_us);
+    int64_t wall_us = wall_time_near(timestamp, self->has_timestamp ? self->last_us : latest_us);
     /* Once a line has stated its year, the previous line is a safe guide. */
-    if (self->dated)
+    if (self->has_year)
         return wall_us;
-    if (!self->begun || llabs(wall_us - self->last_us) > SAME_YEAR_US) {
+    if (!self->has_timestamp || llabs(wall_us - self->last_us) > SAME_YEAR_US) {
         const int year = year_of(latest_us);
-        wall_us = wall_in(stamp, wall_in(stamp, year) > latest_us ? year - 1 : year);
+        wall_us = wall_time_in_year(
+            timestamp, wall_time_in_year(timestamp, year) > latest_us ? year - 1 : year);
     }
 
     /* A 29 February shows that the log is from a leap year. */
-    if (stamp->month != 2 || stamp->day != 29)
+    if (timestamp->month != 2 || timestamp->day != 29)
         return wall_us;
 
     int year = year_of(wall_us);
     /* In other years, 29 February counts as 1 March. */
     while (midnight_us(year, 2, 29) == midnight_us(year, 3, 1))
         year--; /* back to a leap year */
-    const int64_t years_us = timestamp_year_shift_us(wall_us, wall_in(stamp, year));
+    const int64_t years_us = timestamp_year_shift_us(wall_us, wall_time_in_year(timestamp, year));
     /* Move the earlier lines and the file's date by as many years, so that later guesses agree. */
-    if (self->begun)
-        move(self, timestamp_year_shift_us(self->last_us, self->last_us + years_us), moved_us);
+    if (self->has_timestamp)
+        shift_earlier_lines(self, timestamp_year_shift_us(self->last_us, self->last_us + years_us),
+                            shift_us);
 
-    self->written_us += years_us;
-    return wall_in(stamp, year);
+    self->modified_us += years_us;
+    return wall_time_in_year(timestamp, year);
 }
 
 /* ---- dates that do not tell the day from the month ------------------------------------------- */
 
 /* The other reading of such a date, if it has one. */
-static struct stamp swapped(struct stamp stamp) {
-    const int day = stamp.day;
+static struct timestamp swapped(struct timestamp timestamp) {
+    const int day = timestamp.day;
     if (day <= 12) {
-        stamp.day = stamp.month;
-        stamp.month = day;
+        timestamp.day = timestamp.month;
+        timestamp.month = day;
     }
-    return stamp;
+    return timestamp;
 }
 
 /* How much later `b` is than `a`, which has a year. */
-static int64_t apart_us(struct stamp a, struct stamp b) {
-    const int64_t a_us = wall_in(&a, a.year);
-    return wall_near(&b, a_us) - a_us;
+static int64_t apart_us(struct timestamp a, struct timestamp b) {
+    const int64_t a_us = wall_time_in_year(&a, a.year);
+    return wall_time_near(&b, a_us) - a_us;
 }
 
 /* Chooses the reading of the outermost stamp that is closer to the line's own stamp, or else the
  * one that brings the first two dates of the log closer.  Until then the month is first. */
-static struct stamp ordered(struct date_state *self, const struct stamp *stamps, int count,
-                            int64_t *moved_us) {
-    const struct stamp own = stamps[0], other = swapped(own), inner = stamps[count - 1];
-    if (!inner.either_order && inner.month != 0)
-        return llabs(apart_us(other, inner)) < llabs(apart_us(own, inner)) ? other : own;
-    if (self->first_unordered.year == 0)
-        self->first_unordered = own;
+static struct timestamp resolve_day_month_order(struct date_state *self,
+                                                const struct timestamp *timestamps, int count,
+                                                int64_t *shift_us) {
+    const struct timestamp original = timestamps[0], other = swapped(original),
+                           inner = timestamps[count - 1];
+    if (!inner.is_order_ambiguous && inner.month != 0)
+        return llabs(apart_us(other, inner)) < llabs(apart_us(original, inner)) ? other : original;
+    if (self->first_ambiguous.year == 0)
+        self->first_ambiguous = original;
 
-    const struct stamp first = self->first_unordered;
-    if (!self->knows_order && (first.day != own.day || first.month != own.month)) {
-        self->day_first = llabs(apart_us(swapped(first), other)) < llabs(apart_us(first, own));
-        self->knows_order = first.day <= 12 || own.day <= 12;
-        self->first_unordered = own;
+    const struct timestamp first = self->first_ambiguous;
+    if (!self->is_order_known && (first.day != original.day || first.month != original.month)) {
+        self->day_first = llabs(apart_us(swapped(first), other)) < llabs(apart_us(first, original));
+        self->is_order_known = first.day <= 12 || original.day <= 12;
+        self->first_ambiguous = original;
         if (self->day_first)
-            move(self, apart_us(first, swapped(first)), moved_us);
+            shift_earlier_lines(self, apart_us(first, swapped(first)), shift_us);
     }
 
-    return self->day_first ? other : own;
+    return self->day_first ? other : original;
 }
 
 /* ---- the stamps of a line -------------------------------------------------------------------- */
 
 /* One stamp with its year and date filled in. */
-struct stamp_moment {
+struct resolved_time {
     int64_t wall_us;
-    int32_t grain_us;
-    bool zoned;
+    int32_t resolution_us;
+    bool has_zone;
     int32_t zone_s;
     bool is_syslog;
 };
 
 /* In UTC, if it has a zone. */
-static int64_t time_of(struct stamp_moment moment) {
-    return moment.wall_us - moment.zone_s * US_PER_S;
+static int64_t time_of(struct resolved_time resolved) {
+    return resolved.wall_us - resolved.zone_s * US_PER_S;
 }
 
 /* Gives one of two stamps of a line the zone that makes it agree with the other. */
-static void infer_zone(struct stamp_moment *to, struct stamp_moment from) {
-    to->zoned = true;
-    to->zone_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_US) / US_PER_S);
+static void infer_zone(struct resolved_time *to, struct resolved_time from) {
+    to->has_zone = true;
+    to->zone_s = (int32_t)(rounded(to->wall_us - time_of(from), QUARTER_HOUR_US) / US_PER_S);
 }
 
 /* Can a zone explain the difference between two stamps of a line?  If not, the inner one is not the
  * time of that line. */
-static bool are_one_time(struct stamp_moment outer, struct stamp_moment inner) {
-    return llabs(time_of(outer) - time_of(inner)) <= ZONE_MAX_US + QUARTER_US / 2;
+static bool are_same_instant(struct resolved_time outer, struct resolved_time inner) {
+    return llabs(time_of(outer) - time_of(inner)) <= ZONE_MAX_US + QUARTER_HOUR_US / 2;
 }
 
 /* The time of a line with two stamps, a wrapper's (`outer`) and the program's own.  The inner stamp
  * is closer to the event, but the outer one may be more precise. */
-static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment inner) {
-    if (!are_one_time(outer, inner))
+static struct resolved_time combine_times(struct resolved_time outer, struct resolved_time inner) {
+    if (!are_same_instant(outer, inner))
         return outer;
 
     /* Bring both to one zone.  Two stamps without a zone that are an hour or more apart are in
      * different ones.  Syslog's then counts, as other lines have no second stamp; a viewer's does
      * not. */
-    if (outer.zoned && !inner.zoned)
+    if (outer.has_zone && !inner.has_zone)
         infer_zone(&inner, outer);
-    else if (inner.zoned && !outer.zoned)
+    else if (inner.has_zone && !outer.has_zone)
         infer_zone(&outer, inner);
-    else if (!outer.zoned && outer.is_syslog &&
-             llabs(outer.wall_us - inner.wall_us) > HOUR_US - QUARTER_US / 2)
-        inner.wall_us += rounded(outer.wall_us - inner.wall_us, QUARTER_US);
+    else if (!outer.has_zone && outer.is_syslog &&
+             llabs(outer.wall_us - inner.wall_us) > HOUR_US - QUARTER_HOUR_US / 2)
+        inner.wall_us += rounded(outer.wall_us - inner.wall_us, QUARTER_HOUR_US);
 
     const int64_t later_us = time_of(outer) - time_of(inner);
 
     /* The outer stamp gives the fraction of the second that the inner one lacks.  If that is 0, it
      * was probably copied from the inner one, as Kibana's is. */
-    const bool refines = inner.grain_us == US_PER_S && later_us > 0 && later_us < US_PER_S;
+    const bool refines = inner.resolution_us == US_PER_S && later_us > 0 && later_us < US_PER_S;
     return refines ? outer : inner;
 }
 
@@ -646,114 +659,117 @@ static struct stamp_moment joined(struct stamp_moment outer, struct stamp_moment
 /* In a log where only some stamps have a zone, learns that of the others from two stamps of about
  * the same moment: local_us without a zone, utc_us with one. */
 static void learn_local_zone(struct date_state *self, int64_t local_us, int64_t utc_us) {
-    const int64_t zone_us = rounded(local_us - utc_us, QUARTER_US);
+    const int64_t zone_us = rounded(local_us - utc_us, QUARTER_HOUR_US);
     /* It is learnt once, and only from a difference that is very nearly that of a real zone. */
-    if (self->knows_local || llabs(zone_us) > ZONE_MAX_US ||
-        llabs(local_us - utc_us - zone_us) > NEIGHBOURS_US)
+    if (self->is_local_zone_known || llabs(zone_us) > ZONE_MAX_US ||
+        llabs(local_us - utc_us - zone_us) > ADJACENT_LINES_US)
         return;
-    self->knows_local = true;
+    self->is_local_zone_known = true;
     self->local_zone_s = (int32_t)(zone_us / US_PER_S);
 }
 
 /* Converts the time of a line to UTC as far as its zone is known, and stores it in `last_us`.
  * `outermost` is the first of its stamps. */
-static void settle_zone(struct date_state *self, struct stamp_moment moment,
-                        struct stamp_moment outermost, int64_t *moved_us) {
-    if (!moment.zoned) {
-        if (self->last_zoned)
-            learn_local_zone(self, moment.wall_us, self->last_us);
-        self->last_us = moment.wall_us - self->local_zone_s * US_PER_S;
+static void apply_zone(struct date_state *self, struct resolved_time resolved,
+                       struct resolved_time outermost, int64_t *shift_us) {
+    if (!resolved.has_zone) {
+        if (self->last_has_zone)
+            learn_local_zone(self, resolved.wall_us, self->last_us);
+        self->last_us = resolved.wall_us - self->local_zone_s * US_PER_S;
     } else {
         /* Until the zone of stamps without one is known, guess that it is this line's.  It can
          * be learnt from this line's outermost stamp or from the previous line, if that has
          * none. */
         const int64_t last_wall_us = self->last_us + self->local_zone_s * US_PER_S;
-        if (!self->knows_local)
-            self->local_zone_s = moment.zone_s;
-        if (!outermost.zoned)
-            learn_local_zone(self, outermost.wall_us, time_of(moment));
-        if (self->begun && !self->last_zoned)
-            learn_local_zone(self, last_wall_us, time_of(moment));
+        if (!self->is_local_zone_known)
+            self->local_zone_s = resolved.zone_s;
+        if (!outermost.has_zone)
+            learn_local_zone(self, outermost.wall_us, time_of(resolved));
+        if (self->has_timestamp && !self->last_has_zone)
+            learn_local_zone(self, last_wall_us, time_of(resolved));
         /* This is the first stamp with a zone, so all earlier times move to UTC. */
-        if (self->begun && !self->zoned)
-            *moved_us -= self->local_zone_s * US_PER_S;
+        if (self->has_timestamp && !self->has_zone)
+            *shift_us -= self->local_zone_s * US_PER_S;
 
-        self->zoned = true;
-        self->zone_s = moment.zone_s;
-        self->last_us = time_of(moment);
+        self->has_zone = true;
+        self->zone_s = resolved.zone_s;
+        self->last_us = time_of(resolved);
     }
 
-    self->last_zoned = moment.zoned;
-    self->unzoned_lead += moment.zoned ? -1 : 1;
+    self->last_has_zone = resolved.has_zone;
+    self->unzoned_surplus += resolved.has_zone ? -1 : 1;
 }
 
 /* ---- the time of a line ---------------------------------------------------------------------- */
 
 /* Is this stamp complete, and in the same zone as those before it?  Nearly all are. */
-static bool reveals_nothing(const struct date_state *self, const struct stamp *stamp) {
-    return self->dated && stamp->year != 0 && !stamp->either_order &&
-           stamp->zoned == self->last_zoned && stamp->zone_s == self->zone_s &&
-           stamp->zone_s == self->local_zone_s;
+static bool is_fast_path(const struct date_state *self, const struct timestamp *timestamp) {
+    return self->has_year && timestamp->year != 0 && !timestamp->is_order_ambiguous &&
+           timestamp->has_zone == self->last_has_zone && timestamp->zone_s == self->zone_s &&
+           timestamp->zone_s == self->local_zone_s;
 }
 
-bool timestamp_resolve(struct date_state *self, const struct stamp *stamps, int count,
-                       struct span *out, int64_t *moved_us) {
-    *moved_us = 0;
+bool timestamp_resolve(struct date_state *self, const struct timestamp *timestamps, int count,
+                       struct span *out, int64_t *shift_us) {
+    *shift_us = 0;
 
-    if (count == 1 && reveals_nothing(self, stamps)) {
-        self->last_us = wall_dated(self, stamps) - stamps->zone_s * US_PER_S;
-        self->unzoned_lead += stamps->zoned ? -1 : 1;
-        *out = (struct span){ self->last_us, self->last_us + stamps->grain_us - 1 };
+    if (count == 1 && is_fast_path(self, timestamps)) {
+        self->last_us = wall_time_cached(self, timestamps) - timestamps->zone_s * US_PER_S;
+        self->unzoned_surplus += timestamps->has_zone ? -1 : 1;
+        *out = (struct span){ self->last_us, self->last_us + timestamps->resolution_us - 1 };
         return true;
     }
 
     /* In a log with dates, a time of day alone is part of a message. */
-    if (count == 1 && stamps->month == 0 && self->has_days)
+    if (count == 1 && timestamps->month == 0 && self->has_date)
         return false;
 
-    struct stamp reordered[STAMPS_MAX];
-    if (stamps->either_order) {
-        memcpy(reordered, stamps, (size_t)count * sizeof *stamps);
-        reordered[0] = ordered(self, stamps, count, moved_us);
-        stamps = reordered;
+    struct timestamp reordered[TIMESTAMPS_MAX];
+    if (timestamps->is_order_ambiguous) {
+        memcpy(reordered, timestamps, (size_t)count * sizeof *timestamps);
+        reordered[0] = resolve_day_month_order(self, timestamps, count, shift_us);
+        timestamps = reordered;
     }
 
     /* The stamp with the most complete date supplies what the others lack. */
-    const struct stamp *anchor = stamps;
+    const struct timestamp *anchor = timestamps;
     for (int i = 1; i < count; i++) {
         /* A year beats no year, and a date beats a time of day alone; of equals the first stays. */
-        if (stamps[i].year != 0 ? anchor->year == 0 : stamps[i].month != 0 && anchor->month == 0)
-            anchor = &stamps[i];
+        if (timestamps[i].year != 0 ? anchor->year == 0
+                                    : timestamps[i].month != 0 && anchor->month == 0)
+            anchor = &timestamps[i];
     }
 
-    const int64_t near_us =
-        anchor->year != 0 ? wall_dated(self, anchor) : wall_guessed(self, anchor, moved_us);
+    const int64_t near_us = anchor->year != 0 ? wall_time_cached(self, anchor)
+                                              : guess_wall_time(self, anchor, shift_us);
 
     /* The first stamp with a year corrects what was guessed for earlier lines. */
     if (anchor->year != 0) {
-        if (self->begun && !self->has_days)
-            move(self, rounded(near_us - self->last_us, US_PER_DAY), moved_us);
-        else if (self->begun && !self->dated)
-            move(self, timestamp_year_shift_us(self->last_us, near_us), moved_us);
-        self->dated = true;
+        if (self->has_timestamp && !self->has_date)
+            shift_earlier_lines(self, rounded(near_us - self->last_us, US_PER_DAY), shift_us);
+        else if (self->has_timestamp && !self->has_year)
+            shift_earlier_lines(self, timestamp_year_shift_us(self->last_us, near_us), shift_us);
+        self->has_year = true;
     }
 
-    struct stamp_moment moments[STAMPS_MAX] = { 0 };
+    struct resolved_time resolved_times[TIMESTAMPS_MAX] = { 0 };
     for (int i = 0; i < count; i++) {
-        const struct stamp *stamp = &stamps[i];
-        moments[i] = (struct stamp_moment){ stamp == anchor ? near_us : wall_near(stamp, near_us),
-                                            stamp->grain_us, stamp->zoned, stamp->zone_s,
-                                            stamp->form == STAMP_SYSLOG };
+        const struct timestamp *timestamp = &timestamps[i];
+        resolved_times[i] =
+            (struct resolved_time){ timestamp == anchor ? near_us
+                                                        : wall_time_near(timestamp, near_us),
+                                    timestamp->resolution_us, timestamp->has_zone,
+                                    timestamp->zone_s, timestamp->form == TIMESTAMP_SYSLOG };
     }
 
     /* Combine the stamps, from the outside in. */
-    struct stamp_moment moment = moments[0];
+    struct resolved_time resolved = resolved_times[0];
     for (int i = 1; i < count; i++)
-        moment = joined(moment, moments[i]);
+        resolved = combine_times(resolved, resolved_times[i]);
 
-    settle_zone(self, moment, moments[0], moved_us);
-    self->has_days |= anchor->month != 0;
-    self->begun = true;
-    *out = (struct span){ self->last_us, self->last_us + moment.grain_us - 1 };
+    apply_zone(self, resolved, resolved_times[0], shift_us);
+    self->has_date |= anchor->month != 0;
+    self->has_timestamp = true;
+    *out = (struct span){ self->last_us, self->last_us + resolved.resolution_us - 1 };
     return true;
 }

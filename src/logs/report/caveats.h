@@ -5,12 +5,12 @@
 #include "report/document.h"
 
 /* "etcd: the logs of A, B and C, 2026-12-23, times in UTC" */
-struct log_phrase remarks_source(const struct wording *words);
+struct log_phrase caveats_describe_source(const struct log_formatter *formatter);
 
 /* Adds what a reader must know before trusting the answer: a log of several nodes, and logs whose
  * order is unknown. */
-void remarks_add_warnings(struct document *out, const struct wording *words);
+void caveats_add_warnings(struct document *out, const struct log_formatter *formatter);
 
 /* Adds the `limit` weightiest remarks: on missing parts, clocks, other elections and lines that
  * were not read.  Returns how many there are. */
-size_t remarks_add(struct document *out, const struct wording *words, size_t limit);
+size_t caveats_add(struct document *out, const struct log_formatter *formatter, size_t limit);

@@ -16,15 +16,15 @@ struct bar {
 };
 
 struct chart {
-    const struct wording *words;
+    const struct log_formatter *formatter;
     struct timeline *timeline;
     uint8_t nodes[NODES_MAX]; /* of the lanes */
     LIST(struct bar) bars;
-    bool lacks_lanes;
+    bool is_out_of_lanes;
 };
 
 static int64_t on_axis_us(const struct chart *self, const struct log_entry *entry) {
-    return entry->at_us - self->words->covered.from_us;
+    return entry->at_us - self->formatter->time_range.from_us;
 }
 
 /* Returns the lane of a node, or -1 if all are taken. */
@@ -36,21 +36,22 @@ static int lane_of(struct chart *self, uint8_t node) {
     }
 
     if (names->count == NODES_MAX) {
-        self->lacks_lanes = true;
+        self->is_out_of_lanes = true;
         return -1;
     }
 
     self->nodes[names->count] = node;
-    text_copy(names->of[names->count], sizeof *names->of, wording_node(self->words, node).data);
+    text_copy(names->name[names->count], sizeof *names->name,
+              log_format_node(self->formatter, node).data);
     return names->count++;
 }
 
 static void add_bar(struct chart *self, struct bar bar) {
     if (bar.lane >= 0 && !list_add(&self->bars, bar))
-        self->timeline->lacks_memory = true;
+        self->timeline->is_out_of_memory = true;
 }
 
-static int by_beginning(const void *left, const void *right) {
+static int by_start(const void *left, const void *right) {
     const struct bar *a = left, *b = right;
     return a->first->at_us != b->first->at_us ? compare(a->first->at_us, b->first->at_us)
                                               : compare(a->first - b->first, 0);
@@ -58,44 +59,47 @@ static int by_beginning(const void *left, const void *right) {
 
 /* An instant gets a microsecond, to be seen. */
 static void draw_bars(struct chart *self) {
-    list_sort(&self->bars, by_beginning);
+    list_sort(&self->bars, by_start);
     LIST_EACH (const struct bar, bar, &self->bars) {
         const int64_t from_us = on_axis_us(self, bar->first);
         const int64_t until_us = time_max(on_axis_us(self, bar->last), from_us + 1);
         timeline_set(self->timeline, bar->lane,
-                     (struct lane_stretch){ from_us, bar->state, bar->term });
-        timeline_set(self->timeline, bar->lane, (struct lane_stretch){ .from_us = until_us });
+                     (struct lane_interval){ from_us, bar->state, bar->term });
+        timeline_set(self->timeline, bar->lane, (struct lane_interval){ .from_us = until_us });
     }
 }
 
 static void set_axis(struct chart *self) {
-    const struct wording *words = self->words;
-    const struct analysis *analysis = words->analysis;
+    const struct log_formatter *formatter = self->formatter;
+    const struct analysis *analysis = formatter->analysis;
     struct wall_clock *clock = &self->timeline->wall_clock;
-    self->timeline->term_word = analysis->system->term;
-    self->timeline->end_us = time_max(words->covered.to_us - words->covered.from_us + 1, US_PER_S);
-    clock->began_us = wording_local_us(words, words->covered.from_us);
-    clock->has_year = words->log->dated;
+    self->timeline->term_name = analysis->system->term;
+    self->timeline->end_us =
+        time_max(formatter->time_range.to_us - formatter->time_range.from_us + 1, US_PER_S);
+    clock->began_us = log_format_local_us(formatter, formatter->time_range.from_us);
+    clock->has_year = formatter->log->has_year;
     clock->node = (uint8_t)lane_of(self, analysis->clocks[analysis->common_clock].node);
 
-    struct text zone = text_in(clock->zone.data, sizeof clock->zone.data);
-    if (words->log->zoned)
-        calendar_add_zone(&zone, words->log->zone_s);
+    struct text zone = text_init(clock->zone.data, sizeof clock->zone.data);
+    if (formatter->log->has_zone)
+        calendar_add_zone(&zone, formatter->log->zone_s);
     else
         text_add(&zone, "(no zone)");
 }
 
-void chart_add(struct document *out, const struct wording *words, struct timeline *timeline) {
-    const struct analysis *analysis = words->analysis;
-    struct chart self = { .words = words, .timeline = timeline };
+void chart_add(struct document *out, const struct log_formatter *formatter,
+               struct timeline *timeline) {
+    const struct analysis *analysis = formatter->analysis;
+    struct chart self = { .formatter = formatter, .timeline = timeline };
     if (analysis->leads.count == 0)
         return;
 
     set_axis(&self);
-    LIST_EACH (const struct lead, lead, &analysis->leads)
+    LIST_EACH (const struct leadership, leadership, &analysis->leads)
         add_bar(&self,
-                (struct bar){ lane_of(&self, lead->node), lead->first, lead->last, LANE_LEADER,
-                              lead->term != FACT_NO_TERM ? lead->term : TERM_NONE });
+                (struct bar){ lane_of(&self, leadership->node), leadership->first, leadership->last,
+                              LANE_LEADER,
+                              leadership->term != FACT_NO_TERM ? leadership->term : TERM_NONE });
     LIST_EACH (const struct overlap, overlap, &analysis->overlaps)
         add_bar(&self, (struct bar){ TIMELINE_SPLIT_BRAIN, overlap->first,
                                      overlap->interval.is_known ? overlap->last : overlap->first,
@@ -103,10 +107,10 @@ void chart_add(struct document *out, const struct wording *words, struct timelin
 
     draw_bars(&self);
     free(self.bars.data);
-    out->lacks_memory |= timeline->lacks_memory;
+    out->is_out_of_memory |= timeline->is_out_of_memory;
 
     document_add_plots(out, (struct timeline_window){ timeline, 0, timeline->end_us });
-    document_add(out, BLOCK_REMARK,
+    document_add(out, BLOCK_NOTE,
                  "Each bar lies between two lines. Where a lane is empty, the lines say nothing.%s",
-                 self.lacks_lanes ? " Only the first leaders have a lane." : "");
+                 self.is_out_of_lanes ? " Only the first leaders have a lane." : "");
 }

@@ -5,4 +5,5 @@
 #include "report/document.h"
 
 /* Draws the leads and their overlaps into an empty timeline, and adds that, if there is a lead. */
-void chart_add(struct document *out, const struct wording *words, struct timeline *timeline);
+void chart_add(struct document *out, const struct log_formatter *formatter,
+               struct timeline *timeline);

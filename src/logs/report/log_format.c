@@ -8,7 +8,7 @@
 #include "logs/analysis/name.h"
 
 static struct text text_of(struct log_phrase *phrase) {
-    return text_in(phrase->data, sizeof phrase->data);
+    return text_init(phrase->data, sizeof phrase->data);
 }
 
 static size_t shared_folder_bytes(const struct facts *facts) {
@@ -23,34 +23,34 @@ static size_t shared_folder_bytes(const struct facts *facts) {
     return bytes;
 }
 
-static bool ends_with(const char *name, const char *ending) {
-    const size_t bytes = strlen(name), ending_bytes = strlen(ending);
-    return bytes > ending_bytes && text_equal(name + bytes - ending_bytes, ending);
+static bool ends_with(const char *name, const char *suffix) {
+    const size_t bytes = strlen(name), suffix_bytes = strlen(suffix);
+    return bytes > suffix_bytes && text_equal(name + bytes - suffix_bytes, suffix);
 }
 
-static const char *shared_ending(const struct analysis *analysis) {
-    const char *ending = NULL;
+static const char *shared_domain_suffix(const struct analysis *analysis) {
+    const char *suffix = NULL;
     for (uint8_t node = 0; node < analysis->node_count; node++) {
         const char *name = analysis->nodes[node].name, *dot = strchr(name, '.');
         if (dot == NULL || name_kind_of(name) != NAME_HOST)
             continue;
 
-        if (ending == NULL)
-            ending = dot;
-        while (*ending != '\0' && !(is_letter(ending[1]) && ends_with(name, ending)))
-            ending = strchrnul(ending + 1, '.');
+        if (suffix == NULL)
+            suffix = dot;
+        while (*suffix != '\0' && !(is_letter(suffix[1]) && ends_with(name, suffix)))
+            suffix = strchrnul(suffix + 1, '.');
     }
 
-    return ending != NULL ? ending : "";
+    return suffix != NULL ? suffix : "";
 }
 
-struct wording wording_of(const struct analysis *analysis) {
-    struct wording self = {
+struct log_formatter log_formatter_of(const struct analysis *analysis) {
+    struct log_formatter self = {
         .analysis = analysis,
         .log = analysis->entries.data->log,
-        .covered = { TIME_NEVER, TIME_PAST },
+        .time_range = { TIME_NEVER, TIME_PAST },
         .folder_bytes = shared_folder_bytes(analysis->facts),
-        .ending = shared_ending(analysis),
+        .domain_suffix = shared_domain_suffix(analysis),
     };
 
     LIST_EACH (const struct log_entry, entry, &analysis->entries) {
@@ -59,8 +59,8 @@ struct wording wording_of(const struct analysis *analysis) {
 
         if (entry->clock == analysis->common_clock || !self.log->has_time)
             self.log = entry->log;
-        self.covered.from_us = time_min(self.covered.from_us, entry->at_us);
-        self.covered.to_us = time_max(self.covered.to_us, entry->at_us);
+        self.time_range.from_us = time_min(self.time_range.from_us, entry->at_us);
+        self.time_range.to_us = time_max(self.time_range.to_us, entry->at_us);
     }
 
     return self;
@@ -68,17 +68,19 @@ struct wording wording_of(const struct analysis *analysis) {
 
 /* ---- times ----------------------------------------------------------------------------------- */
 
-int64_t wording_local_us(const struct wording *self, int64_t at_us) {
-    return at_us + (self->log->zoned ? self->log->zone_s * US_PER_S : 0);
+int64_t log_format_local_us(const struct log_formatter *self, int64_t at_us) {
+    return at_us + (self->log->has_zone ? self->log->zone_s * US_PER_S : 0);
 }
 
-static struct short_text time_text(const struct wording *self, int64_t common_us, int digits) {
+static struct short_text time_text(const struct log_formatter *self, int64_t common_us,
+                                   int digits) {
     struct short_text time;
-    struct text out = text_in(time.data, sizeof time.data);
-    const int64_t at_us = wording_local_us(self, common_us);
-    const int64_t until_us = calendar_time_of_day(wording_local_us(self, self->covered.from_us)) +
-                             time_max(self->covered.to_us, common_us) - self->covered.from_us;
-    if (until_us >= US_PER_DAY && !self->log->lacks_days) {
+    struct text out = text_init(time.data, sizeof time.data);
+    const int64_t at_us = log_format_local_us(self, common_us);
+    const int64_t until_us =
+        calendar_time_of_day(log_format_local_us(self, self->time_range.from_us)) +
+        time_max(self->time_range.to_us, common_us) - self->time_range.from_us;
+    if (until_us >= US_PER_DAY && !self->log->is_time_only) {
         calendar_add_date(&out, at_us,
                           until_us >= 365 * US_PER_DAY ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
         text_add_char(&out, ' ');
@@ -88,13 +90,13 @@ static struct short_text time_text(const struct wording *self, int64_t common_us
     return time;
 }
 
-struct short_text wording_time(const struct wording *self, const struct log_entry *entry) {
+struct short_text log_format_time(const struct log_formatter *self, const struct log_entry *entry) {
     if (!entry->fact->has_time)
         return short_format("?");
-    return time_text(self, entry->at_us, entry_grain_us(entry) < US_PER_S / 2 ? 3 : 0);
+    return time_text(self, entry->at_us, entry_resolution_us(entry) < US_PER_S / 2 ? 3 : 0);
 }
 
-struct short_text wording_second(const struct wording *self, int64_t at_us) {
+struct short_text log_format_second(const struct log_formatter *self, int64_t at_us) {
     return time_text(self, at_us, 0);
 }
 
@@ -104,7 +106,7 @@ static long long rounded(int64_t us, int64_t unit_us) {
     return (us + unit_us / 2) / unit_us;
 }
 
-struct short_text wording_length(int64_t length_us) {
+struct short_text log_format_duration(int64_t length_us) {
     const long long tenths = rounded(length_us, US_PER_S / 10), s = rounded(length_us, US_PER_S);
     if (tenths < 10)
         return short_format("%lld ms", rounded(length_us, US_PER_MS));
@@ -117,28 +119,29 @@ struct short_text wording_length(int64_t length_us) {
     return short_format("%lld h %lld min", minutes / 60, minutes % 60);
 }
 
-struct short_text wording_interval(struct interval interval) {
+struct short_text log_format_interval(struct interval interval) {
     const long long s = rounded(interval.length_us, US_PER_S);
     if (interval.error_us < US_PER_S / 2 || s >= SECONDS_MAX)
-        return wording_length(interval.length_us);
+        return log_format_duration(interval.length_us);
     return s == 0 ? short_format("a second or less") : short_format("about %lld s", s);
 }
 
 /* ---- names and places ------------------------------------------------------------------------ */
 
-const char *wording_path(const struct wording *self, const char *path) {
+const char *log_format_path(const struct log_formatter *self, const char *path) {
     return strncmp(path, self->log->path, self->folder_bytes) == 0 ? path + self->folder_bytes
                                                                    : path;
 }
 
-struct log_phrase wording_place(const struct wording *self, const struct log_entry *entry) {
+struct log_phrase log_format_location(const struct log_formatter *self,
+                                      const struct log_entry *entry) {
     struct log_phrase place;
-    text_format(place.data, sizeof place.data, "%s:%llu", wording_path(self, entry->log->path),
+    text_format(place.data, sizeof place.data, "%s:%llu", log_format_path(self, entry->log->path),
                 (unsigned long long)entry->fact->line.number);
     return place;
 }
 
-struct log_phrase wording_quote(const char *text) {
+struct log_phrase log_format_quote(const char *text) {
     struct log_phrase quote;
     text_copy(quote.data, sizeof quote.data, text);
     for (char *tab = quote.data; (tab = strchr(tab, '\t')) != NULL;)
@@ -146,25 +149,27 @@ struct log_phrase wording_quote(const char *text) {
     return quote;
 }
 
-static struct log_phrase short_name(const struct wording *self, const char *name) {
-    struct log_phrase shortened, visible;
+static struct log_phrase short_name(const struct log_formatter *self, const char *name) {
+    struct log_phrase shortened, escaped;
     struct text out = text_of(&shortened);
     text_add(&out, name[0] == '\0' ? "another node" : *skip_digits(name) == '\0' ? "node " : "");
     text_add_n(&out, name,
-               strlen(name) - (ends_with(name, self->ending) ? strlen(self->ending) : 0));
-    text_format(visible.data, sizeof visible.data, "%s", shortened.data);
-    return visible;
+               strlen(name) -
+                   (ends_with(name, self->domain_suffix) ? strlen(self->domain_suffix) : 0));
+    text_format(escaped.data, sizeof escaped.data, "%s", shortened.data);
+    return escaped;
 }
 
-struct log_phrase wording_node(const struct wording *self, uint8_t node) {
+struct log_phrase log_format_node(const struct log_formatter *self, uint8_t node) {
     return short_name(self, self->analysis->nodes[node].name);
 }
 
 /* "B", or "the Sentinel B". */
-static struct log_phrase writer_of(const struct wording *self, const struct log_entry *entry) {
+static struct log_phrase writer_of(const struct log_formatter *self,
+                                   const struct log_entry *entry) {
     const struct log_phrase name = short_name(self, entry->writer);
     const char *kind = self->analysis->system->sentinel;
-    if (!entry_by_sentinel(entry))
+    if (!entry_is_from_sentinel(entry))
         return name;
 
     struct log_phrase phrase;
@@ -175,19 +180,21 @@ static struct log_phrase writer_of(const struct wording *self, const struct log_
     return phrase;
 }
 
-const char *wording_peer(const struct wording *self, const struct log_entry *entry) {
-    return entry->who != NOBODY ? self->analysis->nodes[entry->who].name : entry->fact->names.who;
+const char *log_format_peer(const struct log_formatter *self, const struct log_entry *entry) {
+    return entry->peer != LOG_NODE_NONE ? self->analysis->nodes[entry->peer].name
+                                        : entry->fact->names.who;
 }
 
 /* ---- lines ----------------------------------------------------------------------------------- */
 
 /* What a line says of its writer, the most telling meaning first. */
-static const struct deed {
+static const struct action_phrase {
     uint32_t means;
-    const char *alone;    /* if it names no other node */
-    const char *naming;   /* before the name of that node; or NULL */
-    const char *together; /* where nodes lead together, before the name of their group; or NULL */
-} deeds[] = {
+    const char *without_peer; /* if it names no other node */
+    const char *with_peer;    /* before the name of that node; or NULL */
+    const char
+        *multi_leader; /* where nodes lead together, before the name of their group; or NULL */
+} action_phrases[] = {
     { MEANS(STOP), "began to shut down", NULL, NULL },
     { MEANS(CRASHED), "logged a crash", NULL, NULL },
     { MEANS(LEADER), "became the leader", NULL, "joined" },
@@ -205,60 +212,63 @@ static const struct deed {
     { MEANS(FOLLOWER), "was not the leader", NULL, "was not in" },
 };
 
-struct log_phrase wording_deed(const struct wording *self, const struct log_entry *entry) {
+struct log_phrase log_format_action(const struct log_formatter *self,
+                                    const struct log_entry *entry) {
     const struct log_system *system = self->analysis->system;
-    const bool is_own_name = entry->who == entry->node && !entry_by_sentinel(entry);
-    const char *other = is_own_name ? "" : wording_peer(self, entry);
+    const bool names_itself = entry->peer == entry->node && !entry_is_from_sentinel(entry);
+    const char *other = names_itself ? "" : log_format_peer(self, entry);
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
 
-    const uint32_t means = entry->means | (entry->ends_lead ? MEANS(RESIGNS) : 0);
-    const struct deed *deed = deeds;
-    while (deed < deeds + COUNT_OF(deeds) && (means & deed->means) == 0)
-        deed++;
-    if (deed == deeds + COUNT_OF(deeds))
+    const uint32_t means = entry->meanings | (entry->ends_leadership ? MEANS(RESIGNS) : 0);
+    const struct action_phrase *action_phrase = action_phrases;
+    while (action_phrase < action_phrases + COUNT_OF(action_phrases) &&
+           (means & action_phrase->means) == 0)
+        action_phrase++;
+    if (action_phrase == action_phrases + COUNT_OF(action_phrases))
         return phrase;
 
-    if (system->leading == LEADS_TOGETHER && deed->together != NULL)
-        text_addf(&out, "%s %s", deed->together, system->together_in);
-    else if (other[0] != '\0' && deed->naming != NULL)
-        text_addf(&out, "%s %s", deed->naming, short_name(self, other).data);
+    if (system->leadership_model == LEADS_TOGETHER && action_phrase->multi_leader != NULL)
+        text_addf(&out, "%s %s", action_phrase->multi_leader, system->together_in);
+    else if (other[0] != '\0' && action_phrase->with_peer != NULL)
+        text_addf(&out, "%s %s", action_phrase->with_peer, short_name(self, other).data);
     else
-        text_add(&out, deed->alone);
+        text_add(&out, action_phrase->without_peer);
 
     if (entry->term != FACT_NO_TERM)
         text_addf(&out, " in %s %u", system->term, (unsigned)entry->term);
-    if (entry->fact->rule->words[0] != '\0' && !entry_means(entry, MEANS(PRODUCT)))
-        text_addf(&out, "%s %s", deed->means == MEANS(START) ? "" : ":", entry->fact->rule->words);
+    if (entry->fact->rule->detail[0] != '\0' && !entry_means(entry, MEANS(PRODUCT)))
+        text_addf(&out, "%s %s", action_phrase->means == MEANS(START) ? "" : ":",
+                  entry->fact->rule->detail);
     return phrase;
 }
 
 static void add_field(const struct fact *fact, const char *field, struct text *out) {
-    if (text_starts(field, "{long}"))
-        text_add(out, wording_length(time_max(fact->long_us, 0)).data);
-    else if (text_starts(field, "{count}"))
+    if (text_starts_with(field, "{long}"))
+        text_add(out, log_format_duration(time_max(fact->duration_us, 0)).data);
+    else if (text_starts_with(field, "{count}"))
         text_add_int(out, fact->count);
-    else if (text_starts(field, "{term}"))
+    else if (text_starts_with(field, "{term}"))
         text_add_int(out, fact->term);
-    else if (text_starts(field, "{group}"))
+    else if (text_starts_with(field, "{group}"))
         text_addf(out, "%s", fact->names.group);
     else
-        text_addf(out, "%s", text_starts(field, "{as}") ? fact->names.as : fact->names.key);
+        text_addf(out, "%s", text_starts_with(field, "{as}") ? fact->names.as : fact->names.key);
 }
 
 static struct log_phrase problem_text(const struct fact *fact, const char *writer,
-                                      const char *who) {
+                                      const char *peer) {
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
 
     /* The parser has made sure that each brace begins a known field. */
-    const char *rest = fact->rule->says;
+    const char *rest = fact->rule->description;
     for (const char *field; (field = strchr(rest, '{')) != NULL; rest = strchr(field, '}') + 1) {
         text_add_n(&out, rest, (size_t)(field - rest));
-        if (text_starts(field, "{me}"))
+        if (text_starts_with(field, "{me}"))
             text_addf(&out, "%s", writer);
-        else if (text_starts(field, "{who}"))
-            text_addf(&out, "%s", who[0] != '\0' ? who : "another node");
+        else if (text_starts_with(field, "{who}"))
+            text_addf(&out, "%s", peer[0] != '\0' ? peer : "another node");
         else
             add_field(fact, field, &out);
     }
@@ -267,37 +277,39 @@ static struct log_phrase problem_text(const struct fact *fact, const char *write
     return phrase;
 }
 
-struct log_phrase wording_entry(const struct wording *self, const struct log_entry *entry) {
+struct log_phrase log_format_entry(const struct log_formatter *self,
+                                   const struct log_entry *entry) {
     const struct log_phrase writer = short_name(self, entry->writer);
-    const char *other = wording_peer(self, entry);
+    const char *other = log_format_peer(self, entry);
 
     /* The rules put their own noun before a number. */
     if (entry->fact->rule->cause != NULL)
         return problem_text(entry->fact, writer.data,
                             *skip_digits(other) == '\0' ? other : short_name(self, other).data);
 
-    const struct log_phrase deed = wording_deed(self, entry);
+    const struct log_phrase action_phrase = log_format_action(self, entry);
     struct log_phrase phrase;
     struct text out = text_of(&phrase);
-    text_addf(&out, "%s %s", writer_of(self, entry).data, deed.data);
+    text_addf(&out, "%s %s", writer_of(self, entry).data, action_phrase.data);
     return phrase;
 }
 
-struct log_phrase wording_play(const struct wording *self, const struct log_cause *cause) {
+struct log_phrase log_format_repro_command(const struct log_formatter *self,
+                                           const struct log_cause *cause) {
     static const char field[] = "{system}";
     const struct log_system *system = self->analysis->system;
-    const char *at = strstr(cause->play, field), *runner = NULL;
+    const char *at = strstr(cause->repro_command, field), *runner = NULL;
     for (int i = system->runner_count; i-- > 0;) {
-        if (text_starts(self->analysis->title, system->runners[i].product))
+        if (text_starts_with(self->analysis->title, system->runners[i].product))
             runner = system->runners[i].system;
     }
 
-    struct log_phrase play;
-    struct text out = text_of(&play);
+    struct log_phrase command;
+    struct text out = text_of(&command);
     if (at == NULL && (runner != NULL || system->runner_count == 0))
-        text_add(&out, cause->play);
+        text_add(&out, cause->repro_command);
     else if (at != NULL && runner != NULL)
-        text_addf(&out, "%.*s%s%s", (int)(at - cause->play), cause->play, runner,
+        text_addf(&out, "%.*s%s%s", (int)(at - cause->repro_command), cause->repro_command, runner,
                   at + strlen(field));
-    return play;
+    return command;
 }

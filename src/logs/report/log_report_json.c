@@ -9,10 +9,10 @@
 #include "logs/report/log_format.h"
 #include "runtime/io/writer.h"
 
-struct json_account {
+struct json_report {
     struct writer *out;
     const struct analysis *analysis;
-    struct wording words;
+    struct log_formatter formatter;
 };
 
 /* TIME_NEVER is null. */
@@ -37,12 +37,12 @@ static void put_seconds(struct writer *out, const char *key, int64_t us) {
                    us == TIME_NEVER ? "null" : text_temp("%s%s", us < 0 ? "-" : "", size.data));
 }
 
-static void put_node(const struct json_account *self, const char *key, uint8_t node) {
+static void put_node(const struct json_report *self, const char *key, uint8_t node) {
     writer_string(self->out, key, self->analysis->nodes[node].name);
 }
 
 static void put_quote(struct writer *out, const char *key, const struct log *log,
-                      const struct quote *line) {
+                      const struct log_quote *line) {
     writer_begin(out, key, '{');
     writer_put(out, "file", log->path);
     writer_put(out, "line", line->number);
@@ -61,7 +61,7 @@ static int64_t time_of(const struct log_entry *entry) {
 static void put_period(struct writer *out, const struct log_entry *first,
                        const struct log_entry *last) {
     const bool is_rounding =
-        first->fact->has_time && last->at_us + entry_grain_us(last) >= first->at_us;
+        first->fact->has_time && last->at_us + entry_resolution_us(last) >= first->at_us;
     put_time(out, "from", time_of(first));
     put_time(out, "until", is_rounding ? time_max(time_of(first), time_of(last)) : time_of(last));
     put_line(out, "first_line", first);
@@ -69,13 +69,13 @@ static void put_period(struct writer *out, const struct log_entry *first,
 }
 
 /* Puts what one line says. */
-static void put_statement(const struct json_account *self, const struct log_entry *entry) {
-    const struct log_phrase says = wording_entry(&self->words, entry);
+static void put_statement(const struct json_report *self, const struct log_entry *entry) {
+    const struct log_phrase description = log_format_entry(&self->formatter, entry);
     if (entry->fact->rule->cause != NULL)
         writer_put(self->out, "name", entry->fact->rule->cause->name);
     writer_put(self->out, "node", entry->writer);
-    writer_put(self->out, "peer", wording_peer(&self->words, entry));
-    writer_string(self->out, "says", says.data);
+    writer_put(self->out, "peer", log_format_peer(&self->formatter, entry));
+    writer_string(self->out, "says", description.data);
     put_time(self->out, "at", time_of(entry));
     put_line(self->out, "line", entry);
 }
@@ -85,25 +85,25 @@ static void begin_row(struct writer *out) {
     writer_begin(out, NULL, '{');
 }
 
-static void put_leads(const struct json_account *self) {
+static void put_leaderships(const struct json_report *self) {
     struct writer *out = self->out;
     writer_begin(out, "leaders", '[');
-    LIST_EACH (const struct lead, lead, &self->analysis->leads) {
+    LIST_EACH (const struct leadership, leadership, &self->analysis->leads) {
         begin_row(out);
-        put_node(self, "node", lead->node);
-        if (lead->term != FACT_NO_TERM)
-            writer_put(out, "term", lead->term);
-        put_period(out, lead->first, lead->last);
-        writer_bool(out, "ended", lead->is_ended);
-        if (lead_is_open(lead))
-            put_time(out, "log_ends", self->analysis->nodes[lead->node].covered.to_us);
+        put_node(self, "node", leadership->node);
+        if (leadership->term != FACT_NO_TERM)
+            writer_put(out, "term", leadership->term);
+        put_period(out, leadership->first, leadership->last);
+        writer_bool(out, "ended", leadership->is_ended);
+        if (leadership_is_ongoing(leadership))
+            put_time(out, "log_ends", self->analysis->nodes[leadership->node].time_range.to_us);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-static void put_overlaps(const struct json_account *self) {
+static void put_overlaps(const struct json_report *self) {
     struct writer *out = self->out;
     writer_begin(out, "overlaps", '[');
     LIST_EACH (const struct overlap, overlap, &self->analysis->overlaps) {
@@ -113,14 +113,14 @@ static void put_overlaps(const struct json_account *self) {
         put_node(self, "other", overlap->earlier->node);
         put_period(out, overlap->first, overlap->last);
         put_seconds(out, "length_s", interval->is_known ? interval->length_us : TIME_NEVER);
-        writer_put(out, "assumes_clocks_agree", overlap->assumes_clocks);
+        writer_put(out, "assumes_clocks_agree", overlap->assumes_clocks_agree);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-static void put_timeline(const struct json_account *self) {
+static void put_timeline(const struct json_report *self) {
     struct writer *out = self->out;
     writer_begin(out, "timeline", '[');
     LIST_EACH (const struct change, change, &self->analysis->changes) {
@@ -135,24 +135,25 @@ static void put_timeline(const struct json_account *self) {
     writer_end(out);
 }
 
-static void put_problems(const struct json_account *self) {
+static void put_problems(const struct json_report *self) {
     struct writer *out = self->out;
     writer_begin(out, "problems", '[');
     LIST_EACH (const struct problem, problem, &self->analysis->problems) {
-        const struct log_phrase play = wording_play(&self->words, problem_cause(problem));
+        const struct log_phrase repro_command =
+            log_format_repro_command(&self->formatter, problem_cause(problem));
         begin_row(out);
         put_statement(self, problem->worst);
         writer_put(out, "times", problem->count);
         put_period(out, problem->first, problem->last);
         writer_string(out, "advice", problem_cause(problem)->advice);
-        writer_string(out, "play", play.data[0] != '\0' ? play.data : NULL);
+        writer_string(out, "play", repro_command.data[0] != '\0' ? repro_command.data : NULL);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-static void put_unordered(const struct json_account *self) {
+static void put_unordered(const struct json_report *self) {
     writer_begin(self->out, "unknown_order", '[');
     for (uint8_t b = 0; b < self->analysis->node_count; b++) {
         for (uint8_t a = 0; a < b; a++) {
@@ -169,19 +170,19 @@ static void put_unordered(const struct json_account *self) {
     writer_end(self->out);
 }
 
-static void put_clocks(const struct json_account *self) {
+static void put_clocks(const struct json_report *self) {
     struct writer *out = self->out;
     writer_begin(out, "clocks", '[');
     for (uint8_t i = 0; i < self->analysis->clock_count; i++) {
         const struct log_clock *clock = &self->analysis->clocks[i];
-        if (clock->ahead_us == 0 && !clock->varies)
+        if (clock->offset_us == 0 && !clock->is_inconsistent)
             continue;
 
         begin_row(out);
         put_node(self, "node", clock->node);
-        put_seconds(out, "ahead_s", clock->ahead_us);
-        put_seconds(out, "within_s", clock->within_us);
-        writer_put(out, "varies", clock->varies);
+        put_seconds(out, "ahead_s", clock->offset_us);
+        put_seconds(out, "within_s", clock->error_us);
+        writer_put(out, "varies", clock->is_inconsistent);
         put_line(out, "first_line", &clock->evidence.sent);
         put_line(out, "last_line", &clock->evidence.received);
         writer_end(out);
@@ -190,24 +191,24 @@ static void put_clocks(const struct json_account *self) {
     writer_end(out);
 }
 
-static void put_steps(struct writer *out, const struct facts *facts) {
+static void put_time_jumps(struct writer *out, const struct facts *facts) {
     writer_begin(out, "backward_stamps", '[');
     for (const struct log *log = facts->logs; log < facts->logs + facts->log_count; log++) {
-        if (log->steps_back == 0)
+        if (log->backward_jumps == 0)
             continue;
 
         begin_row(out);
-        writer_put(out, "times", log->steps_back);
-        put_seconds(out, "back_s", log_step_us(&log->largest_step));
-        put_quote(out, "first_line", log, &log->largest_step.before);
-        put_quote(out, "last_line", log, &log->largest_step.after);
+        writer_put(out, "times", log->backward_jumps);
+        put_seconds(out, "back_s", time_jump_us(&log->largest_jump));
+        put_quote(out, "first_line", log, &log->largest_jump.before);
+        put_quote(out, "last_line", log, &log->largest_jump.after);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-static void put_source(const struct json_account *self) {
+static void put_source(const struct json_report *self) {
     const struct analysis *analysis = self->analysis;
     struct writer *out = self->out;
     writer_string(out, "system", analysis->system->name);
@@ -230,28 +231,28 @@ static void put_source(const struct json_account *self) {
     }
     writer_end(out);
 
-    writer_put(out, "zone_known", self->words.log->zoned);
-    writer_put(out, "year_known", self->words.log->dated);
+    writer_put(out, "zone_known", self->formatter.log->has_zone);
+    writer_put(out, "year_known", self->formatter.log->has_year);
     writer_begin(out, "lines", '{');
     writer_put(out, "read", analysis->facts->lines);
-    writer_put(out, "without_time", analysis->facts->unstamped);
+    writer_put(out, "without_time", analysis->facts->lines_without_time);
     writer_put(out, "damaged", analysis->facts->damaged);
     writer_end(out);
     writer_put(out, "damaged_archives", analysis->facts->broken_count);
     writer_put(out, "skipped_files", analysis->facts->skipped_count);
 }
 
-void account_json_write(FILE *file, const struct analysis *analysis) {
+void log_report_json_write(FILE *file, const struct analysis *analysis) {
     struct writer out = { .out = file };
-    const struct json_account self = { &out, analysis, wording_of(analysis) };
+    const struct json_report self = { &out, analysis, log_formatter_of(analysis) };
     writer_begin(&out, NULL, '{');
     put_source(&self);
-    put_leads(&self);
+    put_leaderships(&self);
     put_overlaps(&self);
     put_timeline(&self);
     put_problems(&self);
     put_unordered(&self);
     put_clocks(&self);
-    put_steps(&out, analysis->facts);
+    put_time_jumps(&out, analysis->facts);
     writer_end(&out);
 }

@@ -21,13 +21,13 @@ static void print_row(const char *name, const char *value) {
 
 /* Prints the line's time in its own zone and as precisely as its stamp gives it, and says what
  * the stamp lacks: zone, year or date. */
-static void print_time(const struct log_explanation *line) {
-    if (!line->stamped) {
+static void print_time(const struct parsed_line_info *line) {
+    if (!line->has_timestamp) {
         print_row("time", "none");
         return;
     }
 
-    struct text words = text_local(120);
+    struct text text = text_local(120);
     const int64_t wall_us = line->at.from_us + line->zone_s * US_PER_S;
 
     /* The span is as wide as the stamp is coarse: each factor of ten costs one decimal. */
@@ -35,19 +35,19 @@ static void print_time(const struct log_explanation *line) {
     for (int64_t width_us = line->at.to_us - line->at.from_us; width_us > 0; width_us /= 10)
         digits--;
 
-    if (line->has_day) {
-        calendar_add_date(&words, wall_us, line->dated ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
-        text_add_char(&words, ' ');
+    if (line->has_date) {
+        calendar_add_date(&text, wall_us, line->has_year ? DATE_WITH_YEAR : DATE_WITHOUT_YEAR);
+        text_add_char(&text, ' ');
     }
 
-    calendar_add_time(&words, wall_us, digits);
-    text_add(&words, line->zoned ? " " : ", no zone");
-    if (line->zoned)
-        calendar_add_zone(&words, line->zone_s);
-    if (!line->dated)
-        text_add(&words, line->has_day ? ", no year" : ", no date");
+    calendar_add_time(&text, wall_us, digits);
+    text_add(&text, line->has_zone ? " " : ", no zone");
+    if (line->has_zone)
+        calendar_add_zone(&text, line->zone_s);
+    if (!line->has_year)
+        text_add(&text, line->has_date ? ", no year" : ", no date");
 
-    print_row("time", words.data);
+    print_row("time", text.data);
 }
 
 /* Prints one match of the line: the rule, what it means, and what each field of its pattern,
@@ -65,7 +65,7 @@ static void print_fact(const struct fact *fact) {
     };
 
     for (int i = 0; i < MEANING_COUNT; i++) {
-        if ((rule->means >> i & 1u) != 0)
+        if ((rule->meanings >> i & 1u) != 0)
             print_row("means", meanings[i]);
     }
 
@@ -75,11 +75,11 @@ static void print_fact(const struct fact *fact) {
         print(stdout, "%-8s a message `%s` leaves for {who}\n", "means", rule->sends);
 
     if (rule->cause != NULL) {
-        print_row(cause_kind_words[rule->cause->kind], rule->cause->name);
-        print_row("says", rule->says);
+        print_row(cause_kind_keywords[rule->cause->kind], rule->cause->name);
+        print_row("says", rule->description);
     }
 
-    print_row("words", rule->words);
+    print_row("words", rule->detail);
     print_row("{me}", fact->names.me);
     print_row("{who}", fact->names.who);
     print_row("{as}", fact->names.as);
@@ -90,12 +90,12 @@ static void print_fact(const struct fact *fact) {
         print(stdout, "%-8s %u\n", "{term}", (unsigned)fact->term);
     if (fact->count != 0)
         print(stdout, "%-8s %u\n", "{count}", (unsigned)fact->count);
-    if (fact->long_us >= 0)
-        print_row("{long}", short_duration(fact->long_us).data);
+    if (fact->duration_us >= 0)
+        print_row("{long}", short_duration(fact->duration_us).data);
 }
 
 enum err one_line_explain(struct log_reader *reader, const char *line, struct err_info *info) {
-    struct log_explanation result;
+    struct parsed_line_info result;
     const enum err err = log_input_explain(reader, line, &result, info);
     if (err != ERR_NONE)
         return err;

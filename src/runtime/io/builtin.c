@@ -1,5 +1,5 @@
 /* Looks up the files of assets/ that are built into the program: scenarios (`builtins`), pages of
- * the manual, example node programs (`gallery`) and help texts. */
+ * the manual, example node programs (`example_programs`) and help texts. */
 #include "runtime/io/builtin.h"
 
 #include <string.h>
@@ -16,7 +16,7 @@ const struct builtin *builtin_find(const char *name) {
     return builtin_row(builtins, name, strlen(name));
 }
 
-int course_count(void) {
+int lesson_count(void) {
     int count = 0;
     while (count < builtin_count && strcmp(builtins[count].section, builtins[0].section) == 0)
         count++;
@@ -27,8 +27,8 @@ const struct builtin *manual_page_find(const char *name) {
     return builtin_row(manual_pages, name, strlen(name));
 }
 
-const struct builtin *gallery_find(const char *command) {
-    return builtin_row(gallery, command, strcspn(command, " "));
+const struct builtin *example_program_find(const char *command) {
+    return builtin_row(example_programs, command, strcspn(command, " "));
 }
 
 const char *help_text(const char *name) {

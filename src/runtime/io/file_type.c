@@ -13,25 +13,26 @@
 
 /* Is it a line of a trace?  One that is torn is known by how it begins, if more than the common
  * start is left; one that another program has reformatted is known by its keys. */
-static bool is_record(const char *line, size_t bytes) {
-    static const char *const begins[] = { TRACE_BEGIN, "{\"type\":\"event\",\"t_us\"",
-                                          "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
+static bool is_trace_line(const char *line, size_t bytes) {
+    static const char *const prefixes[] = { TRACE_BEGIN, "{\"type\":\"event\",\"t_us\"",
+                                            "{\"type\":\"event\"}", "{\"type\":\"verdict\"" };
     struct json_member member;
-    size_t wrong;
+    size_t error_offset;
     int event_keys = 0; /* an event has both "t_us" and "seq"; only a header has "timers_us" */
-    for (size_t i = 0; i < COUNT_OF(begins); i++) {
-        const size_t length = strlen(begins[i]) < bytes ? strlen(begins[i]) : bytes;
-        if (length > strlen("{\"type\":\"") && memcmp(line, begins[i], length) == 0)
+    for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
+        const size_t length = strlen(prefixes[i]) < bytes ? strlen(prefixes[i]) : bytes;
+        if (length > strlen("{\"type\":\"") && memcmp(line, prefixes[i], length) == 0)
             return true;
     }
 
-    if (!json_check(line, bytes, &wrong))
+    if (!json_validate(line, bytes, &error_offset))
         return false;
 
     while (json_next(&line, &member)) {
-        if (json_string_is(member.name, "timers_us"))
+        if (json_string_equals(member.name, "timers_us"))
             return true;
-        event_keys += json_string_is(member.name, "t_us") || json_string_is(member.name, "seq");
+        event_keys +=
+            json_string_equals(member.name, "t_us") || json_string_equals(member.name, "seq");
     }
 
     return event_keys > 1;
@@ -41,7 +42,7 @@ static bool is_record(const char *line, size_t bytes) {
  * or the file has none.  No line may have been taken yet. */
 static enum err read_first_line(struct lines *self, struct err_info *info) {
     enum err err = ERR_NONE;
-    bool ended = false, begun = false;
+    bool ended = false, has_text = false;
     for (size_t at = 0; err == ERR_NONE && !ended && at <= self->bytes_max;) {
         if (at == self->unread.end) {
             err = lines_read_more(self, &ended, info);
@@ -49,10 +50,10 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
         }
 
         const char c = self->unread.data[at++];
-        if (begun && c == '\n')
+        if (has_text && c == '\n')
             break;
 
-        begun |= c != '\n' && c != '\r' && c != '{';
+        has_text |= c != '\n' && c != '\r' && c != '{';
     }
 
     return err;
@@ -61,7 +62,7 @@ static enum err read_first_line(struct lines *self, struct err_info *info) {
 /* A pipe may have brought only a line of progress so far. */
 static bool has_results(const char *text, size_t bytes) {
     static const char progress[] = "ringleader: ";
-    if (bytes == 0 || is_record(text, bytes))
+    if (bytes == 0 || is_trace_line(text, bytes))
         return false;
 
     /* A JSON formatter may have put blanks or other members before the key. */
@@ -70,12 +71,12 @@ static bool has_results(const char *text, size_t bytes) {
            memmem(text, bytes, mark, strlen(mark)) != NULL;
 }
 
-enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *out,
-                            struct err_info *info) {
+enum err file_type_peek(struct lines *file, const char *path, enum file_type *out,
+                        struct err_info *info) {
     enum err err = lines_open(file, path, TRACE_LINE_READ_BYTES, info);
     if (err == ERR_NONE)
         err = read_first_line(file, info);
-    *out = CONTENT_NOTHING;
+    *out = FILE_TYPE_EMPTY;
     if (err != ERR_NONE)
         return err;
 
@@ -85,11 +86,11 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
         at += 3;
 
     if (has_results(at, (size_t)(end - at))) {
-        *out = CONTENT_RESULTS;
+        *out = FILE_TYPE_RESULTS;
         return ERR_NONE;
     }
 
-    for (int lines = 0; at < end && lines < 2 && *out != CONTENT_TRACE;) {
+    for (int lines = 0; at < end && lines < 2 && *out != FILE_TYPE_TRACE;) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));
         const size_t bytes = (size_t)((newline != NULL ? newline : end) - at);
 
@@ -101,7 +102,7 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
         /* Count only lines that are not empty. */
         lines += bytes > 1 || (bytes == 1 && *at != '\r');
         if (lines > 0)
-            *out = endless || is_record(at, bytes) ? CONTENT_TRACE : CONTENT_OTHER;
+            *out = endless || is_trace_line(at, bytes) ? FILE_TYPE_TRACE : FILE_TYPE_OTHER;
 
         at += bytes + (newline != NULL);
     }
@@ -109,14 +110,14 @@ enum err trace_or_logs_peek(struct lines *file, const char *path, enum content *
     return ERR_NONE;
 }
 
-bool trace_or_logs_sniff(const char *path, enum content *out) {
-    struct stat about;
+bool file_type_detect(const char *path, enum file_type *out) {
+    struct stat status;
     struct lines file;
-    *out = CONTENT_OTHER;
-    if (text_equal(path, "-") || (stat(path, &about) == 0 && !S_ISREG(about.st_mode)))
+    *out = FILE_TYPE_OTHER;
+    if (text_equal(path, "-") || (stat(path, &status) == 0 && !S_ISREG(status.st_mode)))
         return true;
 
-    const enum err err = trace_or_logs_peek(&file, path, out, &(struct err_info){ "" });
+    const enum err err = file_type_peek(&file, path, out, &(struct err_info){ "" });
     lines_close(&file);
     return err != ERR_NO_MEMORY;
 }

@@ -12,12 +12,12 @@
 enum { GRACE_S = 2 };       /* for cleaning up, which takes some milliseconds */
 enum { SLOW_GRACE_S = 15 }; /* for ending slow nodes and removing their files */
 
-static atomic_int noted; /* set by a handler on any thread, read by all */
+static atomic_int pending_signal; /* set by a handler on any thread, read by all */
 
 /* Notes the first signal for the command to find, and gives it GRACE_S seconds to clean up. */
 static void on_signal(int number) {
     int none = 0;
-    if (atomic_compare_exchange_strong(&noted, &none, number))
+    if (atomic_compare_exchange_strong(&pending_signal, &none, number))
         (void)alarm(GRACE_S);
 }
 
@@ -25,31 +25,31 @@ static void on_signal(int number) {
  * pipe that nobody reads. */
 static void on_alarm(int number) {
     (void)number;
-    _exit(EXIT_SIGNAL_BASE + noted);
+    _exit(EXIT_SIGNAL_BASE + pending_signal);
 }
 
 void signals_install(void) {
-    static const int ending[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
+    static const int signals[] = { SIGINT, SIGTERM, SIGHUP, SIGQUIT };
     struct sigaction action = { .sa_handler = on_signal }; /* no SA_RESTART: waits must end */
-    struct sigaction last = { .sa_handler = on_alarm };
+    struct sigaction alarm_action = { .sa_handler = on_alarm };
     sigemptyset(&action.sa_mask);
-    sigemptyset(&last.sa_mask);
-    sigaction(SIGALRM, &last, NULL);
+    sigemptyset(&alarm_action.sa_mask);
+    sigaction(SIGALRM, &alarm_action, NULL);
 
-    for (size_t i = 0; i < COUNT_OF(ending); i++) {
-        struct sigaction before;
-        sigaction(ending[i], NULL, &before);
+    for (size_t i = 0; i < COUNT_OF(signals); i++) {
+        struct sigaction previous;
+        sigaction(signals[i], NULL, &previous);
         /* nohup and friends: what was ignored stays ignored */
-        if (before.sa_handler != SIG_IGN)
-            sigaction(ending[i], &action, NULL);
+        if (previous.sa_handler != SIG_IGN)
+            sigaction(signals[i], &action, NULL);
     }
 }
 
 int signals_pending(void) {
-    return noted;
+    return pending_signal;
 }
 
-void signals_renew_grace(bool slow) {
-    if (noted != 0)
-        (void)alarm(slow ? SLOW_GRACE_S : GRACE_S);
+void signals_renew_grace(bool is_slow) {
+    if (pending_signal != 0)
+        (void)alarm(is_slow ? SLOW_GRACE_S : GRACE_S);
 }

@@ -18,8 +18,8 @@
 
 enum { READ_BYTES = 1 << 16, WAIT_MS = 10 };
 
-enum err lines_refuse(const struct lines *self, int column, const char *message,
-                      struct err_info *info) {
+enum err lines_error(const struct lines *self, int column, const char *message,
+                     struct err_info *info) {
     return err_describe(info, ERR_TRACE, "%.150s:%" PRIu64 ":%d: %.220s", self->path, self->line_no,
                         column, text_temp("%s", message));
 }
@@ -28,15 +28,15 @@ enum err lines_refuse(const struct lines *self, int column, const char *message,
  * error of the system (ERR_READ). */
 static enum err cannot_read(const char *path, struct err_info *info) {
     const int error = errno;
-    err_info_describe(info, "cannot read %.200s: %s", path, strerror(error));
+    err_info_set(info, "cannot read %.200s: %s", path, strerror(error));
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? ERR_TRACE : ERR_READ;
 }
 
 struct wait_handle lines_begin_waiting(const char *path) {
-    struct stat about;
+    struct stat status;
     const bool is_stdin = text_equal(path, "-");
-    if ((is_stdin ? fstat(STDIN_FILENO, &about) : stat(path, &about)) != 0 ||
-        S_ISREG(about.st_mode) || S_ISDIR(about.st_mode))
+    if ((is_stdin ? fstat(STDIN_FILENO, &status) : stat(path, &status)) != 0 ||
+        S_ISREG(status.st_mode) || S_ISDIR(status.st_mode))
         return (struct wait_handle){ 0 };
 
     return waiting_begin(text_temp("input from %.200s", is_stdin ? "stdin" : path), TIME_NEVER);
@@ -49,12 +49,12 @@ int lines_open_waiting(const char *path) {
     return fd;
 }
 
-ssize_t lines_read_waiting(int fd, char *buffer, size_t bytes, const char *what) {
-    struct pollfd more = { .fd = fd, .events = POLLIN };
+ssize_t lines_read_waiting(int fd, char *buffer, size_t bytes, const char *description) {
+    struct pollfd readable = { .fd = fd, .events = POLLIN };
     for (;;) {
-        if (poll(&more, 1, 0) == 0) {
-            struct wait_handle waiting = waiting_begin(what, TIME_NEVER);
-            (void)poll(&more, 1, -1);
+        if (poll(&readable, 1, 0) == 0) {
+            struct wait_handle waiting = waiting_begin(description, TIME_NEVER);
+            (void)poll(&readable, 1, -1);
             waiting_end(&waiting);
         }
 
@@ -65,7 +65,7 @@ ssize_t lines_read_waiting(int fd, char *buffer, size_t bytes, const char *what)
 }
 
 enum err lines_open(struct lines *self, const char *path, size_t bytes_max, struct err_info *info) {
-    struct stat about;
+    struct stat status;
     const bool is_stdin = strcmp(path, "-") == 0;
     *self = (struct lines){ .path = is_stdin ? "stdin" : path, .bytes_max = bytes_max };
 
@@ -74,8 +74,8 @@ enum err lines_open(struct lines *self, const char *path, size_t bytes_max, stru
                         : lines_open_waiting(path);
     if (self->fd < 0)
         return cannot_read(path, info);
-    if (fstat(self->fd, &about) == 0 && S_ISREG(about.st_mode))
-        self->file_bytes = about.st_size;
+    if (fstat(self->fd, &status) == 0 && S_ISREG(status.st_mode))
+        self->file_bytes = status.st_size;
 
     return buffer_reserve(&self->unread, READ_BYTES) ? ERR_NONE : ERR_NO_MEMORY;
 }
@@ -125,7 +125,7 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
         seen = buffer_bytes(unread);
         if (seen > self->bytes_max) {
             self->line_no++;
-            return lines_refuse(
+            return lines_error(
                 self, 1, text_temp("the line is longer than %zu MiB", self->bytes_max >> 20), info);
         }
 
@@ -137,15 +137,15 @@ enum err lines_next(struct lines *self, const char **line, size_t *bytes, struct
     *line = unread->data + unread->begin;
     *bytes = newline != NULL ? (size_t)(newline + 1 - *line) : buffer_bytes(unread);
     unread->begin += *bytes;
-    self->taken_bytes += (int64_t)*bytes;
+    self->consumed_bytes += (int64_t)*bytes;
     if (*bytes > 0)
         self->line_no++;
 
     return ERR_NONE;
 }
 
-bool lines_wait(struct lines *self) {
-    struct pollfd more = { .fd = self->fd, .events = POLLIN };
+bool lines_would_block(struct lines *self) {
+    struct pollfd readable = { .fd = self->fd, .events = POLLIN };
     struct err_info info;
     bool ended = false;
 
@@ -155,7 +155,7 @@ bool lines_wait(struct lines *self) {
         /* In each of these cases lines_next() returns at once: with a line, the end or an error. */
         if (has_line || ended || bytes > self->bytes_max)
             return false;
-        if (self->file_bytes == 0 && poll(&more, 1, WAIT_MS) <= 0)
+        if (self->file_bytes == 0 && poll(&readable, 1, WAIT_MS) <= 0)
             return true; /* a pipe */
         if (lines_read_more(self, &ended, &info) != ERR_NONE)
             return false; /* lines_next() reports it */

@@ -23,10 +23,10 @@ static void put_bytes(struct manual *self, const char *text, size_t bytes) {
         text += print_character(self->out, text);
 }
 
-void manual_wrap(struct manual *self, const char *lead, const char *text) {
-    const int indent = text_columns(lead);
-    self->begun = true;
-    print(self->out, "%s", lead);
+void manual_wrap(struct manual *self, const char *prefix, const char *text) {
+    const int indent = text_columns(prefix);
+    self->has_output = true;
+    print(self->out, "%s", prefix);
 
     for (;;) {
         text += strspn(text, " ");
@@ -63,7 +63,7 @@ static size_t next_shell_blank(const char *command, size_t from) {
 static void manual_command(struct manual *self, int indent, const char *command) {
     indent += (int)strspn(command, " ");
     command += strspn(command, " ");
-    self->begun = true;
+    self->has_output = true;
     if (self->columns == 0 || indent + text_columns(command) <= self->columns) {
         print(self->out, "%*s%s\n", command[0] != '\0' ? indent : 0, "", command);
         return;
@@ -96,11 +96,11 @@ static void manual_command(struct manual *self, int indent, const char *command)
 
 /* ---- headings, rows and paragraphs ----------------------------------------------------------- */
 
-void manual_head(struct manual *self, const char *title) {
+void manual_heading(struct manual *self, const char *title) {
     self->indented = true;
-    if (self->begun)
+    if (self->has_output)
         fputc('\n', self->out);
-    self->begun = true;
+    self->has_output = true;
     if (!self->markdown) {
         manual_wrap(self, "", text_temp(title[strlen(title) - 1] == '?' ? "%s" : "%s:", title));
         return;
@@ -114,19 +114,20 @@ void manual_head(struct manual *self, const char *title) {
 /* Prints a row as text: in two columns, or with the description below a name that is too long. */
 static void put_text_row(struct manual *self, const char *name, const char *description) {
     const int indent = self->indented ? 2 : 0;
-    const bool is_narrow = self->columns - self->width - 1 < DESCRIPTION_COLUMNS_MIN;
-    if (self->columns == 0 || (!is_narrow && indent + text_columns(name) < self->width)) {
-        manual_wrap(self, text_temp("%*s%-*s ", indent, "", self->width - indent, name),
+    const bool is_narrow = self->columns - self->name_width - 1 < DESCRIPTION_COLUMNS_MIN;
+    if (self->columns == 0 || (!is_narrow && indent + text_columns(name) < self->name_width)) {
+        manual_wrap(self, text_temp("%*s%-*s ", indent, "", self->name_width - indent, name),
                     description);
         return;
     }
 
     manual_wrap(self, text_temp("%*s", indent + (int)strspn(name, " "), ""), name);
-    manual_wrap(self, text_temp("%*s", is_narrow ? indent + 8 : self->width + 1, ""), description);
+    manual_wrap(self, text_temp("%*s", is_narrow ? indent + 8 : self->name_width + 1, ""),
+                description);
 }
 
 void manual_row(struct manual *self, const char *name, const char *description) {
-    self->begun = true;
+    self->has_output = true;
     if (!self->markdown) {
         put_text_row(self, name, description);
         return;
@@ -139,9 +140,9 @@ void manual_row(struct manual *self, const char *name, const char *description) 
 }
 
 void manual_lines(struct manual *self, const char *text) {
-    if (self->begun)
+    if (self->has_output)
         fputc('\n', self->out);
-    self->begun = true;
+    self->has_output = true;
 
     for (const char *end; (end = strchr(text, '\n')) != NULL; text = end + 1) {
         const bool is_prose = *text != ' ' && *text != '\n';

@@ -19,21 +19,21 @@
 
 /* For each kind of output: its name in messages, and how such a file begins. */
 static const struct {
-    const char *name, *begins;
+    const char *name, *signature;
 } kinds[] = {
     [OUTPUT_TRACE] = { "trace", "{\"type\":\"header\"," },
     [OUTPUT_RECORDING] = { "recording of a screen", "{\"version\": 2, " },
-    [OUTPUT_KEPT] = { "scenario that was kept", OUTPUT_KEPT_BEGIN },
+    [OUTPUT_SAVED_SCENARIO] = { "scenario that was kept", OUTPUT_SAVED_SCENARIO_BEGIN },
     [OUTPUT_HTML] = { "report of ringleader", OUTPUT_HTML_BEGIN },
     [OUTPUT_MARKDOWN] = { "report of ringleader", OUTPUT_MARKDOWN_BEGIN },
 };
 
-enum err output_refuse(const char *path, enum err err, const char *reason, struct err_info *info) {
+enum err output_error(const char *path, enum err err, const char *reason, struct err_info *info) {
     return err_describe(info, err, "cannot write %.200s: %s", path, reason);
 }
 
 /* Does `path` name the file of this status?  It may be NULL, or "-" for stdin. */
-static bool is_same(const char *path, const struct stat *status) {
+static bool is_same_file(const char *path, const struct stat *status) {
     struct stat other;
     if (path == NULL)
         return false;
@@ -51,20 +51,20 @@ enum err output_check(struct overwrite_policy policy, const char *path, enum out
 
     /* The command's other files are the script of keys that it plays, the trace that it writes,
      * and its inputs.  When the trace is what is checked, it must not conflict with itself. */
-    bool in_use =
-        is_same(policy.keys, &status) || (kind != OUTPUT_TRACE && is_same(policy.trace, &status));
+    bool in_use = is_same_file(policy.key_script, &status) ||
+                  (kind != OUTPUT_TRACE && is_same_file(policy.trace, &status));
     for (int i = 0; i < policy.input_count; i++)
-        in_use |= is_same(policy.inputs[i], &status);
+        in_use |= is_same_file(policy.inputs[i], &status);
     if (in_use)
-        return output_refuse(path, ERR_USAGE, "this command uses it for something else, too", info);
+        return output_error(path, ERR_USAGE, "this command uses it for something else, too", info);
     if (status.st_size == 0 || policy.force)
         return ERR_NONE;
 
     /* The kind of a file is told from its first bytes; `head` is longer than any kinds[].begins. */
     char head[40] = "";
     const int file = open(path, O_RDONLY | O_CLOEXEC);
-    const bool same_kind =
-        file >= 0 && read(file, head, sizeof head - 1) > 0 && text_starts(head, kinds[kind].begins);
+    const bool same_kind = file >= 0 && read(file, head, sizeof head - 1) > 0 &&
+                           text_starts_with(head, kinds[kind].signature);
     if (file >= 0)
         close(file);
     if (same_kind)
@@ -95,33 +95,33 @@ static int try_writing(const char *path) {
     return 0;
 }
 
-enum err output_try(const char *path, struct err_info *info) {
-    const int failure = try_writing(path);
-    return failure == 0 ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(failure), info);
+enum err output_check_writable(const char *path, struct err_info *info) {
+    const int error = try_writing(path);
+    return error == 0 ? ERR_NONE : output_error(path, ERR_WRITE, strerror(error), info);
 }
 
-enum err output_try_folder(const char *path, struct err_info *info) {
+enum err output_check_folder_writable(const char *path, struct err_info *info) {
     struct text nearest = text_local(PATH_MAX);
     text_add(&nearest, path[0] == '/' ? "" : "./");
     text_add(&nearest, path);
     text_add(&nearest, "/");
-    int failure = nearest.cut ? ENAMETOOLONG : ENOENT;
+    int error = nearest.truncated ? ENAMETOOLONG : ENOENT;
 
     /* The nearest folder that exists decides.  With the final slash, a file gives ENOTDIR. */
-    for (size_t end = nearest.length; path[0] != '\0' && failure == ENOENT && end > 0; end--) {
+    for (size_t end = nearest.length; path[0] != '\0' && error == ENOENT && end > 0; end--) {
         nearest.data[end] = '\0';
         if (nearest.data[end - 1] == '/')
-            failure = access(nearest.data, W_OK | X_OK) == 0 ? 0 : errno;
+            error = access(nearest.data, W_OK | X_OK) == 0 ? 0 : errno;
     }
 
-    return failure == 0 ? ERR_NONE : output_refuse(path, ERR_WRITE, strerror(failure), info);
+    return error == 0 ? ERR_NONE : output_error(path, ERR_WRITE, strerror(error), info);
 }
 
 void output_make_parents(const char *path, mode_t mode) {
     for (const char *slash = strchr(path, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
         struct text parent = text_local(PATH_MAX);
         text_add_n(&parent, path, (size_t)(slash - path));
-        if (parent.length > 0 && !parent.cut)
+        if (parent.length > 0 && !parent.truncated)
             (void)mkdir(parent.data, mode);
     }
 }
@@ -140,7 +140,7 @@ FILE *output_open(struct overwrite_policy policy, const char *path, enum output_
     FILE *file = text_equal(path, "-") ? stdout : fopen(path, "we");
     waiting_end(&waiting);
     if (file == NULL)
-        output_refuse(path, ERR_WRITE, strerror(errno), info);
+        output_error(path, ERR_WRITE, strerror(errno), info);
     return file;
 }
 
@@ -150,14 +150,14 @@ bool output_is_step_summary(const char *path) {
 }
 
 /* Does every folder on the path lie below the working directory, and is none of them a link? */
-static bool stays_below(const char *path) {
+static bool is_below_working_directory(const char *path) {
     for (const char *name = path, *slash; (slash = strchr(name, '/')) != NULL; name = slash + 1) {
         struct text folder = text_local(PATH_MAX);
         struct stat status;
         text_add_n(&folder, path, (size_t)(slash - path));
 
         /* An empty name means an absolute path, or two slashes in a row. */
-        if (slash == name || text_starts(name, "../"))
+        if (slash == name || text_starts_with(name, "../"))
             return false;
         /* lstat() does not follow links, so a link is no folder to it.  A folder that is missing
          * passes here, and makes the creation of the file fail. */
@@ -168,28 +168,28 @@ static bool stays_below(const char *path) {
     return true;
 }
 
-FILE *output_new(const char *path, bool below, struct err_info *info) {
+FILE *output_create(const char *path, bool is_confined, struct err_info *info) {
     const char *reason =
         "a script writes only below the folder it was started in, and through no links";
-    if (!below || stays_below(path)) {
+    if (!is_confined || is_below_working_directory(path)) {
         FILE *file = fopen(path, "wxe"); /* x: it fails on anything that exists, also on a link */
         if (file != NULL)
             return file;
         reason = errno == EEXIST ? "it exists already" : strerror(errno);
     }
 
-    output_refuse(path, ERR_WRITE, reason, info);
+    output_error(path, ERR_WRITE, reason, info);
     return NULL;
 }
 
 static int output_errno;
 static bool is_stdout_incomplete;
 
-void output_lacks_memory(void) {
+void output_record_out_of_memory(void) {
     is_stdout_incomplete = true;
 }
 
-void output_note(FILE *out) {
+void output_record_error(FILE *out) {
     if (ferror(out) && output_errno == 0)
         output_errno = errno;
 }
@@ -197,14 +197,14 @@ void output_note(FILE *out) {
 enum err output_close(FILE *file, const char *path, struct err_info *info) {
     const bool written = fflush(file) == 0 && !ferror(file);
     if (!written)
-        output_note(file);
+        output_record_error(file);
     /* stdout stays open.  If all was written, the error is that of fclose(), which is in errno. */
     if ((file == stdout || fclose(file) == 0) && written)
         return ERR_NONE;
-    return output_refuse(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
+    return output_error(path, ERR_WRITE, strerror(written ? errno : output_errno), info);
 }
 
-bool output_close_new(FILE *file, const char *path, struct err_info *info) {
+bool output_close_created(FILE *file, const char *path, struct err_info *info) {
     if (file == NULL)
         return false;
     if (output_close(file, path, info) == ERR_NONE)
@@ -223,12 +223,12 @@ int output_end(int exit_code) {
     if (fflush(stdout) == 0 && !ferror(stdout))
         return exit_code;
 
-    output_note(stdout);
+    output_record_error(stdout);
     if (output_errno == 0)
         output_errno = errno; /* fflush() failed without marking the stream */
     /* A reader that has gone (`| head -1`) is no error, nor is the run that it cut short. */
     if (output_errno == EPIPE)
-        return exit_code == EXIT_INCONCLUSIVE ? EXIT_HOLDS : exit_code;
+        return exit_code == EXIT_INCONCLUSIVE ? EXIT_PASS : exit_code;
 
     print(stderr, "ringleader: cannot write to stdout: %s\n", strerror(output_errno));
     clearerr(stdout); /* report it once */

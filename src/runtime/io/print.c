@@ -31,17 +31,17 @@ void print(FILE *out, const char *format, ...) {
 
 void print_arguments(FILE *out, const char *format, va_list arguments) {
     char buffer[PRINTED_BYTES_MAX];
-    struct text text = text_in(buffer, sizeof buffer);
+    struct text text = text_init(buffer, sizeof buffer);
     text_vaddf(&text, format, arguments);
     put(out, buffer);
-    if (text.cut)
+    if (text.truncated)
         fputs("...\n", out);
 }
 
 size_t print_character(FILE *out, const char *string) {
-    char buffer[VISIBLE_BYTES];
-    struct text text = text_in(buffer, sizeof buffer);
-    const size_t bytes = text_add_visible(&text, string);
+    char buffer[ESCAPED_CHAR_BYTES];
+    struct text text = text_init(buffer, sizeof buffer);
+    const size_t bytes = text_add_escaped_char(&text, string);
     put(out, buffer);
     return bytes;
 }
@@ -75,7 +75,7 @@ void print_quoted(FILE *out, const char *string) {
 struct line_text did_you_mean(const char *word, const char *const *words, int count) {
     struct line_text hint = { "" };
     const size_t dashes = strspn(word, "-");
-    const char *nearest = text_nearest(word + dashes, words, (size_t)count);
+    const char *nearest = text_closest_match(word + dashes, words, (size_t)count);
     if (nearest != NULL)
         snprintf(hint.data, sizeof hint.data, "; did you mean `%.*s%s`?", (int)dashes, word,
                  nearest);
@@ -102,9 +102,9 @@ bool print_is_unicode(void) {
     return false;
 }
 
-struct line_text print_numbers(const struct summary *summary, unsigned style) {
+struct line_text print_format_metrics(const struct summary *summary, unsigned style) {
     struct line_text line;
-    struct text text = text_in(line.data, sizeof line.data);
+    struct text text = text_init(line.data, sizeof line.data);
     summary_describe(summary, print_is_unicode() ? style : style | SUMMARY_ASCII, &text);
     return line;
 }

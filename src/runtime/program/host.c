@@ -44,107 +44,113 @@
 #define RELAY_US (500 * US_PER_MS) /* a node relays a message this soon, or not at all */
 /* Between the streams of two nodes, so that neighbouring seeds have nothing in common.  Recorded
  * runs depend on this number. */
-enum { SEEDS_APART = 1054 };
+enum { SEED_STRIDE = 1054 };
 
 /* ---- errors ------------------------------------------------------------------------- */
 
-enum program_fate { PROGRAM_GOES_ON, PROGRAM_HAS_ENDED };
+enum program_status { PROGRAM_RUNNING, PROGRAM_EXITED };
 
-static void emit_error(struct host *self, uint8_t node, enum program_fate fate, const char *text) {
+static void emit_error(struct host *self, uint8_t node, enum program_status status,
+                       const char *text) {
     struct event event;
-    make_event(&event, self->sim.ring.now_us, EVENT_ERROR, node);
-    event.ended = fate == PROGRAM_HAS_ENDED;
+    make_event(&event, self->sim.network.now_us, EVENT_ERROR, node);
+    event.has_exited = status == PROGRAM_EXITED;
     text_copy(event.detail, sizeof event.detail, text);
-    if (self->missed_us > 0) {
-        event.span_from_us = event.t_us - self->missed_us;
+    if (self->missed_timeout_us > 0) {
+        event.span_from_us = event.t_us - self->missed_timeout_us;
         event.span_until_us = event.t_us;
     }
 
-    self->missed_us = 0;
-    ring_emit(&self->sim.ring, &event);
+    self->missed_timeout_us = 0;
+    network_emit(&self->sim.network, &event);
 }
 
 void host_error(struct host *self, uint8_t node, const char *text) {
-    emit_error(self, node, PROGRAM_GOES_ON, text);
+    emit_error(self, node, PROGRAM_RUNNING, text);
 }
 
-void host_missed_limit(struct host *self, int64_t limit_us) {
-    self->missed_us = limit_us;
+void host_set_missed_timeout(struct host *self, int64_t limit_us) {
+    self->missed_timeout_us = limit_us;
 }
 
-void host_report_mistake(struct host *self, uint8_t node, enum host_mistake mistake,
-                         const char *format, ...) {
-    /* `known`: this kind has been reported.  A node's own bits keep its process from being
+void host_report_protocol_error(struct host *self, uint8_t node, enum protocol_error error,
+                                const char *format, ...) {
+    /* `was_reported`: this kind has been reported.  A node's own bits keep its process from being
      * reused in another run (pool.c), which a remark is no reason for. */
-    const bool known = (self->mistakes >> mistake & 1) != 0, is_remark = mistake >= REMARK_SERVICE;
+    const bool was_reported = (self->protocol_errors >> error & 1) != 0,
+               is_note = error >= PROTOCOL_NOTE_SERVICE;
     struct text text = text_local(EVENT_TEXT_BYTES);
     va_list arguments;
-    if (!is_remark)
-        self->node[node].mistakes |= 1u << mistake;
+    if (!is_note)
+        self->node[node].protocol_errors |= 1u << error;
 
-    self->mistakes |= 1u << mistake;
-    if (known)
+    self->protocol_errors |= 1u << error;
+    if (was_reported)
         return;
 
-    text_add(&text, header_name(&self->header, node).data);
+    text_add(&text, header_node_name(&self->header, node).data);
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
     va_end(arguments);
 
     /* In virtual time there are no notes: a note is a command, which a second cluster would repeat.
      */
-    if (!is_remark)
+    if (!is_note)
         host_error(self, node, text.data);
-    else if (self->lockstep == NULL)
-        ring_note(&self->sim.ring, NOTE_REMARK, text.data);
+    else if (self->on_lockstep_line == NULL)
+        network_note(&self->sim.network, NOTE_PLAIN, text.data);
 }
 
-void host_report_answer(struct host *self, uint8_t node, enum answer_end end, int64_t timeout_ns) {
+void host_report_response(struct host *self, uint8_t node, enum response_status status,
+                          int64_t timeout_ns) {
     const struct host_node *program = &self->node[node];
     const int seconds = (int)(timeout_ns / NS_PER_S);
-    if (end == ANSWER_NO_MEMORY) {
+    if (status == RESPONSE_NO_MEMORY) {
         self->no_memory = true;
-    } else if (end == ANSWER_EXTRA) {
-        host_report_mistake(self, node, MISTAKE_EXTRA,
-                            " writes more after its \"state\": each answer ends with exactly one");
-    } else if (end == ANSWER_LACKS) {
-        host_report_mistake(self, node, MISTAKE_LENGTH,
-                            " wrote a line of more than %d KB: it is ignored",
-                            PROGRAM_LINE_BYTES / 1024);
-    } else if ((self->mistakes >> MISTAKE_SILENCE & 1) != 0) { /* explain each death, briefly */
+    } else if (status == RESPONSE_EXTRA_OUTPUT) {
+        host_report_protocol_error(
+            self, node, PROTOCOL_ERROR_EXTRA_OUTPUT,
+            " writes more after its \"state\": each answer ends with exactly one");
+    } else if (status == RESPONSE_LINE_DROPPED) {
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_LENGTH,
+                                   " wrote a line of more than %d KB: it is ignored",
+                                   PROGRAM_LINE_BYTES / 1024);
+    } else if ((self->protocol_errors >> PROTOCOL_ERROR_NO_RESPONSE & 1) !=
+               0) { /* explain each death, briefly */
         host_error(self, node,
                    text_temp("%s does not answer \"%s\", either",
-                             program_peer_name(&self->header, node).data, program->asked));
-    } else if (end == ANSWER_TOO_LONG && program->process.skips) {
-        host_report_mistake(self, node, MISTAKE_SILENCE,
-                            " writes a line that does not end: %d MB so far",
-                            ANSWER_BYTES_MAX >> 20);
-    } else if (end == ANSWER_TOO_LONG) {
-        host_report_mistake(self, node, MISTAKE_SILENCE,
-                            " answers \"%s\" with %d lines and still no \"state\"", program->asked,
-                            PROGRAM_LINES_MAX);
-    } else if (end == ANSWER_DEAF) {
-        host_report_mistake(self, node, MISTAKE_SILENCE, " has not read its stdin for %d s",
-                            seconds);
+                             program_peer_name(&self->header, node).data, program->request_type));
+    } else if (status == RESPONSE_TOO_LONG && program->process.is_skipping_line) {
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
+                                   " writes a line that does not end: %d MB so far",
+                                   RESPONSE_BYTES_MAX >> 20);
+    } else if (status == RESPONSE_TOO_LONG) {
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
+                                   " answers \"%s\" with %d lines and still no \"state\"",
+                                   program->request_type, PROGRAM_LINES_MAX);
+    } else if (status == RESPONSE_STDIN_UNREAD) {
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
+                                   " has not read its stdin for %d s", seconds);
         /* From here on the time ran out, and what the program has left tells why: a closed stdout,
          * half a line in our buffer, or no line at all since its `init`. */
     } else if (program->process.out < 0 && program->process.pid != 0) {
-        host_report_mistake(self, node, MISTAKE_SILENCE,
-                            " has closed its stdout, but goes on running");
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
+                                   " has closed its stdout, but goes on running");
     } else if (buffer_bytes(&program->process.output) > 0) {
-        host_report_mistake(self, node, MISTAKE_SILENCE,
-                            " did not end its line with a newline within %d s", seconds);
-    } else if (end == ANSWER_UNREADY ||
-               (text_equal(program->asked, "init") && program->lines == 0)) {
-        host_report_mistake(self, node, MISTAKE_SILENCE,
-                            " did not answer \"init\" with \"init_ok\" within %d s", seconds);
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
+                                   " did not end its line with a newline within %d s", seconds);
+    } else if (status == RESPONSE_NO_INIT_OK ||
+               (text_equal(program->request_type, "init") && program->lines == 0)) {
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_NO_RESPONSE,
+                                   " did not answer \"init\" with \"init_ok\" within %d s",
+                                   seconds);
     } else {
-        host_report_mistake(self, node, MISTAKE_SILENCE,
-                            " did not end its answer to \"%s\" with a \"state\" within %d s%s",
-                            program->asked, seconds,
-                            program->has_reported
-                                ? ": it hangs, does not flush, or forgot to end with one"
-                                : " (a program with a clock of its own needs --engine threads)");
+        host_report_protocol_error(
+            self, node, PROTOCOL_ERROR_NO_RESPONSE,
+            " did not end its answer to \"%s\" with a \"state\" within %d s%s",
+            program->request_type, seconds,
+            program->has_reported ? ": it hangs, does not flush, or forgot to end with one"
+                                  : " (a program with a clock of its own needs --engine threads)");
     }
 }
 
@@ -152,29 +158,31 @@ void host_report_answer(struct host *self, uint8_t node, enum answer_end end, in
  * false if the line is malformed. */
 static bool parse(struct host *self, uint8_t node, const char *line, size_t length,
                   struct parsed_line *out) {
-    struct text wrong = text_local(EVENT_TEXT_BYTES);
+    struct text error = text_local(EVENT_TEXT_BYTES);
     const uint32_t number = ++self->node[node].lines;
-    const bool good = program_parse(&self->header, line, length, out, &wrong);
+    const bool is_valid = program_parse(&self->header, line, length, out, &error);
     /* Without a body, the line is no message at all.  A good line with a complaint has an
      * unknown receiver; one without is for a service of Maelstrom. */
-    if (!good && out->body == NULL)
-        host_report_mistake(self, node, MISTAKE_LINE, ": line %u on stdout %s", number, wrong.data);
-    else if (!good)
-        host_report_mistake(self, node, MISTAKE_FIELD, ": %s", wrong.data);
-    else if (wrong.length > 0)
-        host_report_mistake(self, node, MISTAKE_RECEIVER, " %s", wrong.data);
+    if (!is_valid && out->body == NULL)
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_LINE, ": line %u on stdout %s",
+                                   number, error.data);
+    else if (!is_valid)
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_FIELD, ": %s", error.data);
+    else if (error.length > 0)
+        host_report_protocol_error(self, node, PROTOCOL_ERROR_RECEIVER, " %s", error.data);
     else if (out->kind == PARSED_UNKNOWN)
-        host_report_mistake(self, node, REMARK_SERVICE,
-                            " asks a service of Maelstrom that is not here, and gets an error");
+        host_report_protocol_error(
+            self, node, PROTOCOL_NOTE_SERVICE,
+            " asks a service of Maelstrom that is not here, and gets an error");
 
-    return good;
+    return is_valid;
 }
 
 /* ---- messages on their way ---------------------------------------------------------- */
 
 /* The simulator's flights are allocated one by one here, each with a copy of its body. */
 struct host_flight {
-    struct sim_flight flight;
+    struct sim_entry flight;
     struct body body;
     char json[];
 };
@@ -182,23 +190,24 @@ struct host_flight {
 /* Frees the flights that the simulator has put on its free list, and takes their bytes off their
  * links. */
 static void free_ended_flights(struct host *self) {
-    for (struct sim_flight *flight; (flight = self->sim.free) != NULL;) {
+    for (struct sim_entry *flight; (flight = self->sim.free_list) != NULL;) {
         const struct frame *frame = &flight->frame;
-        self->waiting[frame->message.from][frame->to] -= HOST_ENVELOPE_BYTES + frame->body->length;
-        self->sim.free = flight->next;
+        self->queued_bytes[frame->message.from][frame->to] -=
+            HOST_ENVELOPE_BYTES + frame->body->length;
+        self->sim.free_list = flight->next;
         free(flight);
     }
 }
 
 /* Puts a frame on its link, with a copy of its body.  Returns false if the link is full or there
  * is no memory. */
-static bool carry(struct ring *ring, const struct frame *frame) {
-    struct host *self = (struct host *)ring;
+static bool transmit(struct network *network, const struct frame *frame) {
+    struct host *self = (struct host *)network;
     const struct body *body = frame->body;
     /* The bytes on a link are limited; each message counts with a fixed amount for its envelope. */
-    size_t *waiting = &self->waiting[frame->message.from][frame->to];
+    size_t *queued_bytes = &self->queued_bytes[frame->message.from][frame->to];
     free_ended_flights(self);
-    if (*waiting >= HOST_LINK_BYTES)
+    if (*queued_bytes >= HOST_LINK_BYTES)
         return false;
 
     struct host_flight *copy = malloc(sizeof *copy + body->length);
@@ -206,63 +215,64 @@ static bool carry(struct ring *ring, const struct frame *frame) {
     if (copy == NULL)
         return false;
 
-    *waiting += HOST_ENVELOPE_BYTES + body->length;
+    *queued_bytes += HOST_ENVELOPE_BYTES + body->length;
     copy->body = *body;
     copy->body.json = memcpy(copy->json, body->json, body->length);
     copy->flight.next = NULL;
-    /* sim_carry() takes its flight from the free list, so ours is made the only one there. */
-    self->sim.free = &copy->flight;
-    struct frame kept = *frame;
-    kept.body = &copy->body;
-    return sim_carry(ring, &kept);
+    /* sim_enqueue() takes its flight from the free list, so ours is made the only one there. */
+    self->sim.free_list = &copy->flight;
+    struct frame queued = *frame;
+    queued.body = &copy->body;
+    return sim_enqueue(network, &queued);
 }
-_Static_assert(offsetof(struct host, sim.ring) == 0, "a host is found from its ring by a cast");
+_Static_assert(offsetof(struct host, sim.network) == 0, "a host is found from its ring by a cast");
 
 /* Sends a node Maelstrom's reply to a request that fails; it arrives one hop later.  msg_id is
  * that of the request, or -1.  `code` is Maelstrom's: 1 is "node not found", 11 "temporarily
  * unavailable". */
 static void reply_error(struct host *self, uint8_t node, int64_t msg_id, int code,
-                        const char *why) {
+                        const char *reason) {
     struct text text = text_local(160);
     text_add(&text, "{\"type\":\"error\"");
     if (msg_id >= 0)
         text_addf(&text, ",\"in_reply_to\":%lld", (long long)msg_id);
-    text_addf(&text, ",\"code\":%d,\"text\":\"%s\"}", code, why);
+    text_addf(&text, ",\"code\":%d,\"text\":\"%s\"}", code, reason);
     const struct body body = {
         .unreported = true, .type = "error", .length = text.length, .json = text.data
     };
     const struct frame frame = { .message.from = node,
                                  .to = node,
-                                 .due_us = self->sim.ring.now_us + self->header.elect.timers.hop_us,
+                                 .due_us =
+                                     self->sim.network.now_us + self->header.elect.timers.hop_us,
                                  .reordered = true,
                                  .body = &body };
-    (void)carry(&self->sim.ring, &frame);
+    (void)transmit(&self->sim.network, &frame);
 }
 
 /* ---- what a node reports ------------------------------------------------------------ */
 
-/* Emits a ROLE, LEASE, FOLLOW or VOTERS event with what the node has last reported.  `why` is the
- * program's own explanation, or "". */
-static void emit_report(struct host *self, uint8_t node, enum event_kind kind, const char *why) {
+/* Emits a ROLE, LEASE, FOLLOW or VOTERS event with what the node has last reported.  `reason` is
+ * the program's own explanation, or "". */
+static void emit_report(struct host *self, uint8_t node, enum event_kind kind, const char *reason) {
     const struct host_node *program = &self->node[node];
     struct event event;
-    make_event(&event, self->sim.ring.now_us, kind, node);
+    make_event(&event, self->sim.network.now_us, kind, node);
     event.term = program->reported.term;
-    text_copy(event.explanation, sizeof event.explanation, why);
+    text_copy(event.explanation, sizeof event.explanation, reason);
 
     if (kind == EVENT_ROLE) {
         memcpy(event.role_name, program->reported.role, sizeof event.role_name);
         /* Any word but "leader" and "candidate" counts as a follower. */
         event.role = role_by_name(program->reported.role);
-        /* `silent`: the program has never said whom it follows.  Readers of the trace can thus
-         * tell that from a node that knows no leader (state_silent()). */
-        event.silent = program->silent;
+        /* `is_leader_unreported`: the program has never said whom it follows.  Readers of the trace
+         * can thus tell that from a node that knows no leader (state_non_reporting()). */
+        event.reports_no_leader = program->is_leader_unreported;
     }
 
     /* The lease ends by the node's own clock, but events have cluster time. */
     if (kind == EVENT_LEASE)
         event.lease_until_us =
-            node_clock_cluster(&self->sim.ring.node[node].clock, program->lease_local_us);
+            node_clock_cluster(&self->sim.network.node[node].clock, program->lease_local_us);
     if (kind == EVENT_FOLLOW)
         event.leader = program->reported.leader;
     if (kind == EVENT_VOTERS) {
@@ -271,21 +281,22 @@ static void emit_report(struct host *self, uint8_t node, enum event_kind kind, c
         event.next_voters = program->reported.view.next;
     }
 
-    ring_emit(&self->sim.ring, &event);
+    network_emit(&self->sim.network, &event);
 }
 
-/* Takes the lease of a leader's `state` into program->lease_local_us.  `led`: the node was the
- * leader before, too.  Returns whether there is something to tell of a lease: not if it had none
- * and has none. */
-static bool take_lease(struct host_node *program, const struct parsed_line *state, bool led) {
+/* Takes the lease of a leader's `state` into program->lease_local_us.  `was_leader`: the node was
+ * the leader before, too.  Returns whether there is something to tell of a lease: not if it had
+ * none and has none. */
+static bool update_lease(struct host_node *program, const struct parsed_line *state,
+                         bool was_leader) {
     /* A lease counts from when the program was asked, for that is the time that it knows. */
-    const int64_t now_us = program->asked_local_us;
-    if (!led)
+    const int64_t now_us = program->request_local_us;
+    if (!was_leader)
         program->lease_local_us = TIME_NEVER; /* it leads for as long as it says so */
 
     /* Null ends only a lease with an end, for a program that has no leases may write it, too. */
-    const bool denied = state->denies_lease && program->lease_local_us != TIME_NEVER;
-    if ((state->fields & STATE_HAS_LEASE) == 0 && !denied)
+    const bool is_revoked = state->is_lease_null && program->lease_local_us != TIME_NEVER;
+    if ((state->fields & STATE_HAS_LEASE) == 0 && !is_revoked)
         return false;
     if (state->lease_us == 0 && program->lease_local_us <= now_us)
         return false;
@@ -294,40 +305,41 @@ static bool take_lease(struct host_node *program, const struct parsed_line *stat
     return true;
 }
 
-void host_state(struct host *self, uint8_t node, const struct parsed_line *state) {
+void host_handle_state(struct host *self, uint8_t node, const struct parsed_line *state) {
     struct host_node *program = &self->node[node];
-    const bool led = reported_leads(&program->reported);
+    const bool was_leader = reported_is_leader(&program->reported);
     const uint32_t term = program->reported.term;
-    struct text why = text_local(sizeof program->why);
-    unsigned news = reported_update(&program->reported, node, state);
+    struct text reason = text_local(sizeof program->reason);
+    unsigned changes = reported_update(&program->reported, node, state);
     program->names_leader |= (state->fields & STATE_HAS_LEADER) != 0;
-    /* `silent` is what the last ROLE event said, and should be the opposite of names_leader.  If
-     * the two are equal, it is out of date, and a new event has to correct it. */
-    if (program->silent == program->names_leader)
-        news |= REPORTS_ROLE;
+    /* `is_leader_unreported` is what the last ROLE event said, and should be the opposite of
+     * names_leader.  If the two are equal, it is out of date, and a new event has to correct it. */
+    if (program->is_leader_unreported == program->names_leader)
+        changes |= CHANGED_ROLE;
 
-    program->silent = !program->names_leader;
-    if ((state->fields & STATE_HAS_WHY) != 0)
-        json_string(state->why, &why);
-    /* A `state` without `why` keeps the last explanation. */
-    if (why.length > 0 && !text_equal(why.data, program->why)) {
-        memcpy(program->why, why.data, sizeof program->why);
-        news |= REPORTS_ROLE; /* the same role for another reason */
+    program->is_leader_unreported = !program->names_leader;
+    if ((state->fields & STATE_HAS_REASON) != 0)
+        json_decode_string(state->reason, &reason);
+    /* A `state` without `reason` keeps the last explanation. */
+    if (reason.length > 0 && !text_equal(reason.data, program->reason)) {
+        memcpy(program->reason, reason.data, sizeof program->reason);
+        changes |= CHANGED_ROLE; /* the same role for another reason */
     }
 
     /* The voters come first: a new leader is judged by those that it names with its role. */
-    if ((news & REPORTS_VOTERS) != 0)
+    if ((changes & CHANGED_VOTERS) != 0)
         emit_report(self, node, EVENT_VOTERS, "");
-    if ((news & REPORTS_ROLE) != 0)
-        emit_report(self, node, EVENT_ROLE, why.data);
-    if (reported_leads(&program->reported)) {
-        const bool is_new = (news & REPORTS_LEADS) != 0 && (!led || program->reported.term != term);
-        if (take_lease(program, state, led) || is_new)
+    if ((changes & CHANGED_ROLE) != 0)
+        emit_report(self, node, EVENT_ROLE, reason.data);
+    if (reported_is_leader(&program->reported)) {
+        const bool is_new =
+            (changes & CHANGED_LEADERSHIP) != 0 && (!was_leader || program->reported.term != term);
+        if (update_lease(program, state, was_leader) || is_new)
             emit_report(self, node, EVENT_LEASE, "");
     }
 
-    if ((news & REPORTS_FOLLOW) != 0)
-        emit_report(self, node, EVENT_FOLLOW, why.data);
+    if ((changes & CHANGED_LEADER) != 0)
+        emit_report(self, node, EVENT_FOLLOW, reason.data);
 }
 
 /* ---- --set leader-sends: the roles of programs that send no `state` --------------------- */
@@ -338,7 +350,7 @@ static void infer_state(struct host *self, uint8_t node, uint32_t term, uint8_t 
                                  .term = term,
                                  .leader = leader };
     text_copy(state.role, sizeof state.role, leader == node ? "leader" : "follower");
-    host_state(self, node, &state);
+    host_handle_state(self, node, &state);
 }
 
 /* Returns a hash of a JSON body that ignores its `msg_id` and the order of its members, so that
@@ -347,14 +359,14 @@ static uint64_t hash_body(const char *body) {
     uint64_t sum = 0;
     struct json_member member;
     for (const char *at = body; json_next(&at, &member);) {
-        if (json_name_is(member.name, "msg_id"))
+        if (json_name_matches(member.name, "msg_id"))
             continue;
 
-        const char *end = member.value + json_length(member.value);
+        const char *status = member.value + json_length(member.value);
         /* The hash covers the text of name and value; 31 is just the customary multiplier.
          * rng_splitmix64() mixes its bits, and a sum is the same in any order. */
         uint64_t hash = 0;
-        for (const char *byte = member.name; byte < end; byte++)
+        for (const char *byte = member.name; byte < status; byte++)
             hash = hash * 31 + (unsigned char)*byte;
         sum += rng_splitmix64(&hash);
     }
@@ -374,15 +386,15 @@ static void infer_from_delivery(struct host *self, const struct frame *frame) {
 
     /* `relay` is a circular list of the last leaders' messages that the node got; `to` has the
      * nodes that are known to have one. */
-    struct relayed got = { .hash = hash_body(frame->body->json), .leader = leader };
+    struct relayed received = { .hash = hash_body(frame->body->json), .leader = leader };
     for (int i = 0; i < RELAYED_MAX; i++) {
         /* If all heartbeats are the same, one back to their sender is this node's own. */
-        if (relay->message[i].hash == got.hash)
-            got.to = set_of(frame->message.from);
+        if (relay->message[i].hash == received.hash)
+            received.to = set_of(frame->message.from);
     }
 
-    relay->last_us = self->sim.ring.now_us;
-    relay->message[relay->next] = got;
+    relay->last_us = self->sim.network.now_us;
+    relay->message[relay->next] = received;
     relay->next = (relay->next + 1) % RELAYED_MAX;
 
     /* A message that names the node itself means that the others have chosen it.  But if the
@@ -400,21 +412,21 @@ static uint8_t find_origin(struct host *self, uint8_t node, const struct parsed_
     struct relay *relay = &self->node[node].relay;
     if (message->leader != NODE_NONE)
         return message->leader;
-    if (message->names_src && message->src != NODE_NONE && message->src != node)
+    if (message->has_src && message->src != NODE_NONE && message->src != node)
         return message->src;
     /* A leader speaks for itself, and so does a node that has got no leader's message lately. */
-    if (reported_leads(&self->node[node].reported) ||
-        self->sim.ring.now_us - relay->last_us >= RELAY_US)
+    if (reported_is_leader(&self->node[node].reported) ||
+        self->sim.network.now_us - relay->last_us >= RELAY_US)
         return node;
 
     /* Find the oldest equal message that it got and that this receiver does not have yet. */
     const uint64_t hash = hash_body(message->body);
     for (unsigned i = 0; i < RELAYED_MAX; i++) {
-        struct relayed *got = &relay->message[(relay->next + i) % RELAYED_MAX];
-        if (got->hash != hash || set_has(got->to, message->to))
+        struct relayed *received = &relay->message[(relay->next + i) % RELAYED_MAX];
+        if (received->hash != hash || set_has(received->to, message->to))
             continue;
-        got->to = set_with(got->to, message->to);
-        return got->leader;
+        received->to = set_with(received->to, message->to);
+        return received->leader;
     }
 
     return node;
@@ -433,7 +445,7 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
     if (maelstrom && !program->has_reported &&
         !term_is_newer(program->reported.term, parsed->term)) {
         /* A reply (`answers`) does not show a leader, even if it has that type. */
-        if (text_equal(parsed->type, self->header.programs.leader_sends) && !parsed->answers)
+        if (text_equal(parsed->type, self->header.programs.leader_sends) && !parsed->is_reply)
             leader = find_origin(self, node, parsed);
         /* A newer term without a leader makes the node a follower of nobody. */
         if (leader != NODE_NONE || term_is_newer(parsed->term, program->reported.term))
@@ -443,32 +455,32 @@ static void send_message(struct host *self, uint8_t node, const struct parsed_li
     const struct message message = { .from = node, .term = parsed->term };
     struct body body = { .json = parsed->body,
                          .length = json_length(parsed->body),
-                         .passed_on = maelstrom && parsed->names_src,
+                         .is_forwarded = maelstrom && parsed->has_src,
                          .src = parsed->src,
-                         .by_leader = leader != NODE_NONE,
+                         .implies_leader = leader != NODE_NONE,
                          .leader = leader };
     text_copy(body.type, sizeof body.type, parsed->type);
     /* This applies the link's faults, and may send the message once, twice or not at all. */
-    (void)ring_send(&self->sim.ring, parsed->to, &message, &body);
+    (void)network_send(&self->sim.network, parsed->to, &message, &body);
 }
 
 /* Replaces the string that *kept owns by a copy of a JSON value. */
-static void keep_json(struct host *self, char **kept, const char *value) {
+static void store_json_copy(struct host *self, char **target, const char *value) {
     char *copy = strndup(value, json_length(value));
     self->no_memory |= copy == NULL;
     if (copy == NULL)
         return;
-    free(*kept);
-    *kept = copy;
+    free(*target);
+    *target = copy;
 }
 
 /* Returns the local time from which the durations in a node's line count.  In real time that is
  * now.  In virtual time it is when the program was asked, or when its last `store` was done. */
 static int64_t line_local_us(const struct host *self, uint8_t node) {
     const struct host_node *program = &self->node[node];
-    if (self->lockstep == NULL)
-        return ring_local_us(&self->sim.ring, node);
-    return time_max(program->written_local_us, program->asked_local_us);
+    if (self->on_lockstep_line == NULL)
+        return network_local_us(&self->sim.network, node);
+    return time_max(program->written_local_us, program->request_local_us);
 }
 
 /* Completes a node's `store`: the value that was being written is now the one that survives a
@@ -476,27 +488,27 @@ static int64_t line_local_us(const struct host *self, uint8_t node) {
 static void finish_store(struct host *self, uint8_t node) {
     struct host_node *program = &self->node[node];
     struct event event;
-    self->sim.ring.node[node].writes = false;
-    /* keep_json() may have failed, and then `writing` is not the new value. */
+    self->sim.network.node[node].is_waiting_for_disk = false;
+    /* store_json_copy() may have failed, and then `writing` is not the new value. */
     if (self->no_memory)
         return;
 
     free(program->stored);
     program->stored = program->writing;
     program->writing = NULL;
-    make_event(&event, self->sim.ring.now_us, EVENT_STORE, node);
+    make_event(&event, self->sim.network.now_us, EVENT_STORE, node);
     /* The event has space for only the first EVENT_BODY_BYTES of the value. */
     text_copy(event.stored_value, EVENT_BODY_BYTES + 1, program->stored);
-    ring_emit(&self->sim.ring, &event);
+    network_emit(&self->sim.network, &event);
 }
 
 /* Makes a node wait for its slow disk, from from_local_us on; for ever if the disk hangs. */
 static void wait_for_disk(struct host *self, uint8_t node, int64_t from_local_us) {
     struct host_node *program = &self->node[node];
-    self->sim.ring.node[node].writes = true;
+    self->sim.network.node[node].is_waiting_for_disk = true;
     program->written_local_us = program->disk_hangs ? TIME_NEVER : from_local_us + program->disk_us;
     if (program->disk_hangs)
-        ring_emit_node(&self->sim.ring, EVENT_HANG, node);
+        network_emit_node(&self->sim.network, EVENT_HANG, node);
 }
 
 enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *line,
@@ -523,7 +535,7 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
                                               : "the disk fails: the value is not stored");
             break;
         }
-        keep_json(self, &program->writing, parsed.stored_value);
+        store_json_copy(self, &program->writing, parsed.stored_value);
         if (program->disk_us == 0 && !program->disk_hangs)
             finish_store(self, node);
         else
@@ -532,18 +544,18 @@ enum parsed_kind host_handle_line(struct host *self, uint8_t node, const char *l
     case PARSED_STATE:
         program->has_reported = true;
         /* A `state` that nobody asked for must not take the count below 0. */
-        program->owes -= program->owes > 0;
-        program->unanswered = false;
+        program->pending_responses -= program->pending_responses > 0;
+        program->is_response_due = false;
         if ((parsed.fields & STATE_HAS_MEMORY) != 0) {
             program->has_memory = true;
-            keep_json(self, &program->memory, parsed.memory);
+            store_json_copy(self, &program->memory, parsed.memory);
         }
         if ((parsed.fields & STATE_HAS_WAKE) != 0) {
             /* wake_us is TIME_NEVER for null, which cancels the wake; time_plus() saturates. */
-            program->wakes |= parsed.wake_us != TIME_NEVER;
+            program->uses_wake |= parsed.wake_us != TIME_NEVER;
             program->wake_local_us = time_plus(line_local_us(self, node), parsed.wake_us);
         }
-        host_state(self, node, &parsed);
+        host_handle_state(self, node, &parsed);
         break;
     case PARSED_READY:
         self->survives = parsed.survives;
@@ -571,7 +583,7 @@ static void skip_extra_lines(struct host *self, uint8_t node) {
             return;
         /* Blank and malformed lines are not extra answers; parse() reports the latter. */
         if (parse(self, node, line, length, &parsed) && parsed.body != NULL)
-            host_report_answer(self, node, ANSWER_EXTRA, 0);
+            host_report_response(self, node, RESPONSE_EXTRA_OUTPUT, 0);
     }
 }
 
@@ -581,114 +593,115 @@ static void skip_extra_lines(struct host *self, uint8_t node) {
 static void write_line(struct host *self, uint8_t node, uint8_t from, const char *type,
                        const char *body, size_t length) {
     struct host_node *program = &self->node[node];
-    struct text line = text_in(self->line, sizeof self->line);
+    struct text line = text_init(self->line, sizeof self->line);
     /* What a program prints as it starts is part of its first answer, however early it comes. */
-    if (self->lockstep != NULL && body != NULL)
+    if (self->on_lockstep_line != NULL && body != NULL)
         skip_extra_lines(self, node);
 
     /* In real time more may come before it has answered. */
-    if (self->lockstep != NULL || !program->unanswered)
-        text_copy(program->asked, sizeof program->asked, type);
-    program->asked_local_us = ring_local_us(&self->sim.ring, node);
-    program->owes++;
-    program->unanswered = true;
+    if (self->on_lockstep_line != NULL || !program->is_response_due)
+        text_copy(program->request_type, sizeof program->request_type, type);
+    program->request_local_us = network_local_us(&self->sim.network, node);
+    program->pending_responses++;
+    program->is_response_due = true;
 
-    const int64_t offset_us = self->sim.ring.node[node].clock_offset_us;
+    const int64_t offset_us = self->sim.network.node[node].clock_offset_us;
     /* The ids count all lines to all programs from 0; line_bytes is 0 only before the first. */
-    self->head = (struct line_head){ .from = from,
-                                     .to = node,
-                                     .now_ms = program->asked_local_us / US_PER_MS,
-                                     .clock_offset_ms = offset_us / US_PER_MS,
-                                     .seed = rng_below(&program->rng, SEED_BOUND),
-                                     .id = self->line_bytes > 0 ? self->head.id + 1 : 0 };
+    self->head = (struct line_envelope){ .from = from,
+                                         .to = node,
+                                         .now_ms = program->request_local_us / US_PER_MS,
+                                         .clock_offset_ms = offset_us / US_PER_MS,
+                                         .seed = rng_below(&program->rng, SEED_BOUND),
+                                         .id = self->line_bytes > 0 ? self->head.id + 1 : 0 };
     program_begin_line(&self->header, &self->head, &line);
     self->body_at = line.length;
     if (body != NULL)
         text_add_n(&line, body, length);
     else
-        program_add_init(&self->header, node, program->stored, self->sim.ring.node[node].lives + 1,
-                         &line);
+        program_add_init(&self->header, node, program->stored,
+                         self->sim.network.node[node].incarnations + 1, &line);
 
     text_add_char(&line, '}');
     /* self->line has space for the longest line that a program may write, plus our head. */
-    REQUIRE(!line.cut);
+    REQUIRE(!line.truncated);
     self->line_bytes = line.length;
 
     /* This fails for lack of memory, or because too much is queued for the program. */
     if (!process_write_line(&program->process, line.data, line.length)) {
         self->no_memory |= program->process.no_memory;
         if (!self->no_memory)
-            host_report_mistake(self, node, MISTAKE_BACKLOG,
-                                " does not read its stdin: %d MB are unread",
-                                PROCESS_BACKLOG_BYTES >> 20);
+            host_report_protocol_error(self, node, PROTOCOL_ERROR_BACKLOG,
+                                       " does not read its stdin: %d MB are unread",
+                                       PROCESS_BACKLOG_BYTES >> 20);
     }
 
     /* Let the lockstep engine note that an answer is due. */
-    if (self->lockstep != NULL)
-        self->lockstep(self, node);
+    if (self->on_lockstep_line != NULL)
+        self->on_lockstep_line(self, node);
 }
 
 /* Gives a message that has arrived to the node's program.  One that was passed on in the name of
  * another node appears to come from that node. */
-static void on_frame(struct ring *ring, uint8_t node, const struct frame *frame) {
+static void on_frame(struct network *network, uint8_t node, const struct frame *frame) {
     const struct body *body = frame->body;
-    uint8_t from = body->passed_on ? body->src : frame->message.from;
+    uint8_t from = body->is_forwarded ? body->src : frame->message.from;
     if (body->unreported)
         from = NODE_NONE; /* our own error reply */
-    if (body->by_leader)
-        infer_from_delivery((struct host *)ring, frame);
+    if (body->implies_leader)
+        infer_from_delivery((struct host *)network, frame);
 
-    write_line((struct host *)ring, node, from, body->type, body->json, body->length);
+    write_line((struct host *)network, node, from, body->type, body->json, body->length);
 }
 
 /* Returns when on_time() is due: when the node's disk is done if it writes, or else at its wake. */
-static int64_t next_local_us(const struct ring *ring, uint8_t node) {
-    const struct host_node *program = &((const struct host *)ring)->node[node];
-    return ring->node[node].writes ? program->written_local_us : program->wake_local_us;
+static int64_t next_local_us(const struct network *network, uint8_t node) {
+    const struct host_node *program = &((const struct host *)network)->node[node];
+    return network->node[node].is_waiting_for_disk ? program->written_local_us
+                                                   : program->wake_local_us;
 }
 
 /* Completes the node's `store` if it waits for its disk, or else wakes its program. */
-static void on_time(struct ring *ring, uint8_t node) {
+static void on_time(struct network *network, uint8_t node) {
     static const char wake[] = "{\"type\":\"wake\"}";
-    struct host *self = (struct host *)ring;
-    if (ring->node[node].writes) {
+    struct host *self = (struct host *)network;
+    if (network->node[node].is_waiting_for_disk) {
         finish_store(self, node);
         return;
     }
 
     self->node[node].wake_local_us = TIME_NEVER;
-    ring_emit_node(ring, EVENT_ALARM, node);
+    network_emit_node(network, EVENT_ALARM, node);
     write_line(self, node, NODE_NONE, "wake", wake, strlen(wake));
 }
 
 /* Writes a program the message of a user's command.  The program need not answer it. */
 static void write_command(struct host *self, uint8_t node, const char *body) {
-    const bool unanswered = self->node[node].unanswered;
+    const bool was_response_due = self->node[node].is_response_due;
     struct text type = text_local(EVENT_WORD_BYTES);
-    json_string(json_find(body, "type"), &type); /* reader_object() has seen it */
+    json_decode_string(json_find(body, "type"), &type); /* reader_json_message() has seen it */
     write_line(self, node, NODE_NONE, type.data, body, strlen(body));
-    self->node[node].unanswered = unanswered;
+    self->node[node].is_response_due = was_response_due;
 }
 
 /* Does what a user's command means for one node's program.  The ring does the rest, such as
  * cutting links or ending a life. */
-static void on_command(struct ring *ring, uint8_t node, const struct command *command) {
-    struct host *self = (struct host *)ring;
+static void on_command(struct network *network, uint8_t node, const struct command *command) {
+    struct host *self = (struct host *)network;
     struct host_node *program = &self->node[node];
-    const int64_t local_us = ring_local_us(ring, node);
+    const int64_t local_us = network_local_us(network, node);
     const bool hung = program->disk_hangs;
 
     switch (command->kind) {
     case COMMAND_KILL:
         /* A kill within an answer is only noted here; the engine ends the life when the program
          * next writes. */
-        program->dies_midway |= command->mid_answer && ring->node[node].alive;
+        program->dies_mid_response |= command->mid_response && network->node[node].alive;
         break;
     case COMMAND_REVIVE:
-        program->dies_midway = false;
+        program->dies_mid_response = false;
         break;
     case COMMAND_DRIFT: /* a running lease now ends at another cluster time */
-        if (ring->node[node].alive && reported_leads(&program->reported) &&
+        if (network->node[node].alive && reported_is_leader(&program->reported) &&
             program->lease_local_us != TIME_NEVER && program->lease_local_us > local_us)
             emit_report(self, node, EVENT_LEASE, "");
         break;
@@ -698,19 +711,20 @@ static void on_command(struct ring *ring, uint8_t node, const struct command *co
         program->disk_hangs = command->hangs;
         program->disk_is_full = command->is_full;
         /* A `store` under way begins to hang, or begins anew if the disk has recovered. */
-        if (ring->node[node].writes && hung != program->disk_hangs)
+        if (network->node[node].is_waiting_for_disk && hung != program->disk_hangs)
             wait_for_disk(self, node, local_us);
         break;
     case COMMAND_TELL:
-        if (ring_runs(ring, node))
+        if (network_is_running(network, node))
             write_command(self, node, command->body);
         break;
     case COMMAND_RESIGN:
-        if (!ring_runs(ring, node))
+        if (!network_is_running(network, node))
             break;
         if (program_is_for_maelstrom(&self->header))
-            host_report_mistake(self, node, REMARK_RESIGN,
-                                " is not asked to resign: Maelstrom has no message for that");
+            host_report_protocol_error(
+                self, node, PROTOCOL_NOTE_RESIGN,
+                " is not asked to resign: Maelstrom has no message for that");
         else
             write_command(self, node, "{\"type\":\"resign\"}");
         break;
@@ -724,31 +738,34 @@ static void on_command(struct ring *ring, uint8_t node, const struct command *co
 /* Reports, once, that no node leads and nothing can happen any more.  But programs may rightly
  * wait for a node that is dead, paused or cut off; and in real time, those that never ask for a
  * wake may have timers of their own. */
-static void on_idle(struct ring *ring) {
-    struct host *self = (struct host *)ring;
-    bool wakes = self->lockstep != NULL;
-    if (ring->err != ERR_NONE)
+static void on_idle(struct network *network) {
+    struct host *self = (struct host *)network;
+    bool uses_wake = self->on_lockstep_line != NULL;
+    if (network->err != ERR_NONE)
         return; /* an answer may be missing */
 
     /* Something can still happen if a frame or timer is due, or a cut link may be healed. */
-    if (self->stuck || sim_next_us(&self->sim) != TIME_NEVER || cuts_any(&ring->cuts))
+    if (self->is_deadlock_reported || sim_next_us(&self->sim) != TIME_NEVER ||
+        cuts_any(&network->cuts))
         return;
 
-    for (uint8_t node = 0; node < ring->config.nodes; node++) {
+    for (uint8_t node = 0; node < network->config.nodes; node++) {
         const struct host_node *program = &self->node[node];
         /* Say nothing if a node is away, leads, or has a role that we cannot know; nor if its
          * disk or, in real time, its answer is still to come. */
-        if (!ring_runs(ring, node) || !program->has_reported || reported_leads(&program->reported))
+        if (!network_is_running(network, node) || !program->has_reported ||
+            reported_is_leader(&program->reported))
             return;
-        if (ring->node[node].writes || (program->owes > 0 && self->lockstep == NULL))
+        if (network->node[node].is_waiting_for_disk ||
+            (program->pending_responses > 0 && self->on_lockstep_line == NULL))
             return;
-        wakes |= program->wakes;
+        uses_wake |= program->uses_wake;
     }
 
-    if (!wakes)
+    if (!uses_wake)
         return;
 
-    self->stuck = true;
+    self->is_deadlock_reported = true;
     host_error(self, NODE_NONE,
                "nobody leads, and nothing can happen any more: no message is under way and nobody "
                "waits for a \"wake\"; set \"wake_in_ms\" again after each");
@@ -758,7 +775,7 @@ static void on_idle(struct ring *ring) {
 
 enum err host_prepare_disk(struct host *self, uint8_t node, struct err_info *info) {
     struct host_node *program = &self->node[node];
-    if (!self->sim.ring.node[node].is_wiped)
+    if (!self->sim.network.node[node].is_wiped)
         return ERR_NONE;
 
     free(program->stored);
@@ -781,85 +798,87 @@ enum err host_init_node(struct host *self, uint8_t node, struct err_info *info) 
 
     free(program->memory);
     program->memory = NULL;
-    program->owes = 0;
-    program->unanswered = false;
-    program->begun = true;
+    program->pending_responses = 0;
+    program->is_response_due = false;
+    program->is_init_sent = true;
     write_line(self, node, NODE_NONE, "init", NULL, 0);
     return ERR_NONE;
 }
 
 /* Begins a life of a node, and emits its START `event`.  The program gets its `init` now unless
  * it has got it before.  Returns false if it could not be started. */
-static bool on_start(struct ring *ring, uint8_t node, struct event *event) {
-    struct host *self = (struct host *)ring;
+static bool on_start(struct network *network, uint8_t node, struct event *event) {
+    struct host *self = (struct host *)network;
     struct host_node *program = &self->node[node];
-    if (!program->begun && ring->err == ERR_NONE)
-        ring->err = host_init_node(self, node, &ring->info);
-    if (!program->begun)
+    if (!program->is_init_sent && network->err == ERR_NONE)
+        network->err = host_init_node(self, node, &network->info);
+    if (!program->is_init_sent)
         return false;
 
-    program->begun = false;
+    program->is_init_sent = false;
     program->lines = 0;
     program->wake_local_us = TIME_NEVER;
-    program->why[0] = '\0';
+    program->reason[0] = '\0';
     /* It begins as a follower without a leader; only its term is remembered, with its disk. */
     reported_restart(&program->reported);
-    if (ring->node[node].is_wiped)
+    if (network->node[node].is_wiped)
         program->reported.term = TERM_NONE;
     sim_schedule(&self->sim, node);
     /* The term is unknown until the program reports one in this life. */
     event->term = TERM_NONE;
-    ring_emit(ring, event);
+    network_emit(network, event);
     return true;
 }
 
 /* Ends a life of a node. */
-static void on_stop(struct ring *ring, uint8_t node) {
-    struct host_node *program = &((struct host *)ring)->node[node];
-    program->dies_midway = false;
+static void on_stop(struct network *network, uint8_t node) {
+    struct host_node *program = &((struct host *)network)->node[node];
+    program->dies_mid_response = false;
     program->written_local_us = 0; /* what was being stored is lost */
 }
 
-void host_end_life(struct host *self, uint8_t node) {
-    if (self->sim.ring.node[node].alive)
+void host_end_incarnation(struct host *self, uint8_t node) {
+    if (self->sim.network.node[node].alive)
         sim_kill(&self->sim, node);
 }
 
 void host_kill(struct host *self, uint8_t node) {
-    if (!self->sim.ring.node[node].alive)
+    if (!self->sim.network.node[node].alive)
         return;
     process_kill(&self->node[node].process);
     sim_kill(&self->sim, node);
 }
 
-void host_ended(struct host *self, uint8_t node, const char *how) {
-    struct text text = text_local(EVENT_TEXT_BYTES), asked = text_local(EVENT_TEXT_BYTES);
-    if (how == NULL) {
-        process_describe_exit(&self->node[node].process, &asked);
-        how = asked.data;
+void host_handle_exit(struct host *self, uint8_t node, const char *exit_status) {
+    struct text text = text_local(EVENT_TEXT_BYTES), described = text_local(EVENT_TEXT_BYTES);
+    if (exit_status == NULL) {
+        process_describe_exit(&self->node[node].process, &described);
+        exit_status = described.data;
     }
 
-    text_addf(&text, "%s ended by itself with %s", header_name(&self->header, node).data, how);
-    emit_error(self, node, PROGRAM_HAS_ENDED, text.data);
+    text_addf(&text, "%s ended by itself with %s", header_node_name(&self->header, node).data,
+              exit_status);
+    emit_error(self, node, PROGRAM_EXITED, text.data);
     host_kill(self, node);
 }
 
 /* Gives the last line that a node's program wrote to stderr, and the path of that log.  It needs
  * no lock: only the owner of a cluster writes the fields that it reads. */
-static void last_stderr(struct ring *ring, uint8_t node, struct text *last, struct text *path) {
-    const struct process *process = &((struct host *)ring)->node[node].process;
+static void last_stderr(struct network *network, uint8_t node, struct text *last,
+                        struct text *path) {
+    const struct process *process = &((struct host *)network)->node[node].process;
     /* Without a launcher, the process has never been started. */
     if (process->launcher == NULL)
         return;
     process_last_stderr(process, last);
-    process_log(process, path);
+    process_log_path(process, path);
 }
 
 const struct node_kind program_nodes = {
     .start = on_start,
     .stop = on_stop,
-    .take = on_frame,
-    .time = on_time,
+    .receive = on_frame,
+    .on_timer = on_time,
     .next_local_us = next_local_us,
     .command = on_command,
     .links_changed = sim_links_changed,
@@ -873,18 +892,18 @@ void host_init(struct host *self, const struct trace_header *header, const char 
      * cleared. */
     memset((char *)self + sizeof self->sim, 0, offsetof(struct host, line) - sizeof self->sim);
     sim_init(&self->sim, &header->elect, header->seed);
-    self->sim.ring.kind = &program_nodes;
-    self->sim.ring.transport = carry;
+    self->sim.network.kind = &program_nodes;
+    self->sim.network.transport = transmit;
     self->header = *header;
     text_copy(self->command, sizeof self->command, command);
     self->launcher = launcher;
 
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
         struct host_node *node = &self->node[i];
-        uint64_t seed = header->seed + (uint64_t)i * SEEDS_APART;
+        uint64_t seed = header->seed + (uint64_t)i * SEED_STRIDE;
         rng_init(&node->rng, rng_splitmix64(&seed));
         /* Programs see their clocks, so these start at 0, not far apart as the ring sets them. */
-        self->sim.ring.node[i].clock.local_us = 0;
+        self->sim.network.node[i].clock.local_us = 0;
         node->process.in = -1;
         node->process.out = -1;
         node->reported = reported_none();
@@ -897,12 +916,12 @@ void host_close(struct host *self, int64_t timeout_ns) {
     for (uint8_t i = 0; i < self->header.elect.nodes; i++) { /* so that they end side by side */
         sys_close(&self->node[i].process.in);
         /* A process that was stopped with SIGSTOP could not end. */
-        process_freeze(&self->node[i].process, false);
+        process_set_stopped(&self->node[i].process, false);
     }
 
     for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
         /* This kills at once if the shared time is used up. */
-        process_end(&self->node[i].process, until_ns - sys_real_ns());
+        process_shut_down(&self->node[i].process, until_ns - sys_real_ns());
         process_close(&self->node[i].process);
         free(self->node[i].stored);
         free(self->node[i].writing);
@@ -910,6 +929,6 @@ void host_close(struct host *self, int64_t timeout_ns) {
     }
 
     /* This moves all flights to the free list, without events. */
-    sim_forget_frames(&self->sim);
+    sim_clear_frames(&self->sim);
     free_ended_flights(self);
 }

@@ -42,11 +42,11 @@ static char guard[] =
     "done\n"
     "rm -rf \"$1\" || { chmod -R u+rwx \"$1\"; rm -rf \"$1\"; }\n";
 
-enum err launcher_open(struct launcher *self, const char *place, struct err_info *info) {
-    const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", place);
+enum err launcher_open(struct launcher *self, const char *parent, struct err_info *info) {
+    const int length = snprintf(self->folder, sizeof self->folder, "%s/ringleader-XXXXXX", parent);
     if ((size_t)length >= sizeof self->folder || mkdtemp(self->folder) == NULL) {
         self->folder[0] = '\0';
-        return err_describe(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", place,
+        return err_describe(info, ERR_WRITE, "cannot make a folder for the nodes in %s: %s", parent,
                             strerror(errno));
     }
 
@@ -67,16 +67,17 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
         sys_close(&self->guard_in);
         (void)rmdir(self->folder);
         self->folder[0] = '\0';
-        const char *what =
+        const char *message =
             piped ? "cannot start a process" : "no file descriptor left for the nodes' programs";
-        return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", what,
+        return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s: %s", message,
                             strerror(error));
     }
 
 #ifdef __linux__ /* orphans become our children: see launcher_close() */
-    struct process_seen seen;
-    if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 && process_inspect(self->guard, &seen))
-        self->begun_ticks = seen.begun_ticks;
+    struct process_info process;
+    if (prctl(PR_SET_CHILD_SUBREAPER, 1L, 0L, 0L, 0L) == 0 &&
+        process_inspect(self->guard, &process))
+        self->guard_start_ticks = process.start_ticks;
 #endif
     return ERR_NONE;
 }
@@ -87,21 +88,22 @@ enum err launcher_open(struct launcher *self, const char *place, struct err_info
 static bool kill_orphans(const struct launcher *self) {
     const int64_t until_ns = sys_real_ns() + PROCESS_EXIT_TIMEOUT_S * NS_PER_S;
     siginfo_t child;
-    bool any = self->begun_ticks > 0 && waitid(P_ALL, 0, &child, WEXITED | WNOWAIT | WNOHANG) == 0;
+    bool any =
+        self->guard_start_ticks > 0 && waitid(P_ALL, 0, &child, WEXITED | WNOWAIT | WNOHANG) == 0;
 
     while (any && sys_real_ns() < until_ns) {
         DIR *proc = opendir("/proc");
         if (proc == NULL)
             return true;
 
-        struct process_seen seen;
+        struct process_info process;
         any = false;
 
-        while (process_next(proc, &seen)) {
-            if (seen.parent != getpid() || seen.begun_ticks <= self->begun_ticks)
+        while (process_next(proc, &process)) {
+            if (process.parent != getpid() || process.start_ticks <= self->guard_start_ticks)
                 continue;
-            (void)kill(seen.pid, SIGKILL);
-            (void)waitpid(seen.pid, NULL, WNOHANG); /* one may end only after all others */
+            (void)kill(process.pid, SIGKILL);
+            (void)waitpid(process.pid, NULL, WNOHANG); /* one may end only after all others */
             any = true;
         }
 
@@ -120,7 +122,7 @@ bool launcher_close(struct launcher *self) {
 
     /* Orphans become our children.  If the guard is the only one, it need not search /proc. */
     char children[32] = "";
-    if (self->begun_ticks > 0)
+    if (self->guard_start_ticks > 0)
         (void)sys_read_file(text_temp("/proc/self/task/%d/children", getpid()), children,
                             sizeof children);
 

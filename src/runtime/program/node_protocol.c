@@ -1,6 +1,6 @@
 /* Writes and parses the lines to and from a node's program (assets/manual/nodes.md).
  *
- * A parameter `wrong` collects the words that tell the user what is wrong with a line.  Programs
+ * A parameter `error` collects the words that tell the user what is wrong with a line.  Programs
  * "for Maelstrom" (--set leader-sends) know nothing of our additions.
  */
 #include "runtime/program/node_protocol.h"
@@ -22,44 +22,46 @@
 #include "core/trace/term.h"
 #include "core/trace/voters.h"
 
-enum { SHOWN_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
+enum { EXCERPT_BYTES = 40, TIME_MAX_MS = 1000000000 /* eleven days */ };
 
 /* ---- lines to a program ------------------------------------------------------------- */
 
 /* Returns what programs call ringleader.  Those for Maelstrom know it as the client c0, unless
  * the nodes have such names themselves. */
-static const char *our_name(const struct trace_header *header) {
+static const char *host_name(const struct trace_header *header) {
     const bool as_client =
         program_is_for_maelstrom(header) && !text_equal(header->programs.names, "c0");
     return as_client ? "c0" : "ringleader";
 }
 
 struct short_text program_peer_name(const struct trace_header *header, uint8_t node) {
-    return node == NODE_NONE ? short_format("%s", our_name(header)) : header_name(header, node);
+    return node == NODE_NONE ? short_format("%s", host_name(header))
+                             : header_node_name(header, node);
 }
 
-void program_begin_line(const struct trace_header *header, const struct line_head *head,
+void program_begin_line(const struct trace_header *header, const struct line_envelope *envelope,
                         struct text *out) {
     const bool maelstrom = program_is_for_maelstrom(header);
     text_add_char(out, '{');
     if (maelstrom)
-        text_addf(out, "\"id\":%llu,", (unsigned long long)head->id);
-    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", program_peer_name(header, head->from).data,
-              program_peer_name(header, head->to).data);
+        text_addf(out, "\"id\":%llu,", (unsigned long long)envelope->id);
+    text_addf(out, "\"src\":\"%s\",\"dest\":\"%s\"", program_peer_name(header, envelope->from).data,
+              program_peer_name(header, envelope->to).data);
     if (!maelstrom)
-        text_addf(out, ",\"now_ms\":%lld,\"wall_ms\":%lld,\"seed\":%u", (long long)head->now_ms,
-                  (long long)(WALL_EPOCH_MS + head->now_ms + head->clock_offset_ms), head->seed);
+        text_addf(out, ",\"now_ms\":%lld,\"wall_ms\":%lld,\"seed\":%u", (long long)envelope->now_ms,
+                  (long long)(WALL_EPOCH_MS + envelope->now_ms + envelope->clock_offset_ms),
+                  envelope->seed);
 
-    if (head->memory != NULL) {
+    if (envelope->memory != NULL) {
         text_add(out, ",\"memory\":");
-        text_add(out, head->memory);
+        text_add(out, envelope->memory);
     }
 
     text_add(out, ",\"body\":");
 }
 
 void program_add_init(const struct trace_header *header, uint8_t node, const char *stored,
-                      uint32_t life, struct text *out) {
+                      uint32_t incarnation, struct text *out) {
     text_addf(out, "{\"type\":\"init\",\"msg_id\":1,\"node_id\":\"%s\",\"node_ids\":",
               program_peer_name(header, node).data);
     for (uint8_t i = 0; i < header->elect.nodes; i++)
@@ -73,7 +75,7 @@ void program_add_init(const struct trace_header *header, uint8_t node, const cha
     /* "ringleader":1 tells a program that it runs here, and may use our additions. */
     text_add(out, "],\"ringleader\":1,\"stored\":");
     text_add(out, stored != NULL ? stored : "null"); /* as it is: %s would escape it */
-    text_addf(out, ",\"life\":%u}", life);
+    text_addf(out, ",\"life\":%u}", incarnation);
 }
 
 /* ---- values ------------------------------------------------------------------------- */
@@ -84,7 +86,7 @@ static uint8_t read_node(const struct trace_header *header, const char *value) {
         return NODE_NONE;
 
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
-        if (json_string_is(value, program_peer_name(header, node).data))
+        if (json_string_equals(value, program_peer_name(header, node).data))
             return node;
     }
 
@@ -96,21 +98,21 @@ static uint8_t read_node(const struct trace_header *header, const char *value) {
 static bool read_word(const char *value, char out[EVENT_WORD_BYTES]) {
     if (json_type_of(value) != JSON_STRING)
         return false;
-    struct text text = text_in(out, EVENT_WORD_BYTES);
-    json_string(value, &text);
+    struct text text = text_init(out, EVENT_WORD_BYTES);
+    json_decode_string(value, &text);
     return text.length > 0;
 }
 
 /* Is the value null or "", which is what a language without null writes for "nobody"? */
-static bool is_nobody(const char *value) {
+static bool is_null_or_empty(const char *value) {
     const enum json_type type = json_type_of(value);
-    return type == JSON_NULL || (type == JSON_STRING && json_string_is(value, ""));
+    return type == JSON_NULL || (type == JSON_STRING && json_string_equals(value, ""));
 }
 
 /* Reads a term: a number such as 3, or a number with a node's name such as [3, "B"].  [0, null]
  * and [0, ""] stand for one that has no name yet.  Returns false if the value is neither. */
 static bool read_term(const struct trace_header *header, const char *value, uint32_t *out) {
-    struct json_member first, name, more;
+    struct json_member first, name, extra;
     int64_t number;
     /* Numbers from TERM_NAMED (2^31) on are reserved for the pairs that term_with_name() packs. */
     if (json_integer(value, 0, TERM_NAMED - 1, &number)) {
@@ -119,11 +121,11 @@ static bool read_term(const struct trace_header *header, const char *value, uint
     }
 
     /* It must be a list of exactly two members. */
-    if (json_type_of(value) != JSON_LIST || !json_next(&value, &first) ||
-        !json_next(&value, &name) || json_next(&value, &more))
+    if (json_type_of(value) != JSON_ARRAY || !json_next(&value, &first) ||
+        !json_next(&value, &name) || json_next(&value, &extra))
         return false;
 
-    const bool unnamed = is_nobody(name.value);
+    const bool unnamed = is_null_or_empty(name.value);
     const uint8_t node = read_node(header, name.value);
     if ((node == NODE_NONE && !unnamed) || !json_integer(first.value, 0, TERM_NUMBER_MAX, &number))
         return false;
@@ -136,7 +138,7 @@ static bool read_term(const struct trace_header *header, const char *value, uint
 static bool read_nodes(const struct trace_header *header, const char *value, struct node_set *out) {
     struct json_member item;
     *out = SET_EMPTY;
-    if (json_type_of(value) != JSON_LIST)
+    if (json_type_of(value) != JSON_ARRAY)
         return false;
 
     while (json_next(&value, &item)) {
@@ -153,13 +155,13 @@ static bool read_nodes(const struct trace_header *header, const char *value, str
  * are no view.  Returns false if the value is none of these. */
 static bool read_view(const struct trace_header *header, const char *value,
                       struct voter_view *out) {
-    struct json_member old, next, more;
+    struct json_member old, next, extra;
     *out = (struct voter_view){ .voters = SET_EMPTY };
     if (json_type_of(value) == JSON_NULL || read_nodes(header, value, &out->voters))
         return true;
 
-    if (json_type_of(value) != JSON_LIST || !json_next(&value, &old) || !json_next(&value, &next) ||
-        json_next(&value, &more))
+    if (json_type_of(value) != JSON_ARRAY || !json_next(&value, &old) ||
+        !json_next(&value, &next) || json_next(&value, &extra))
         return false;
     return read_nodes(header, old.value, &out->voters) && !set_is_empty(out->voters) &&
            read_nodes(header, next.value, &out->next);
@@ -170,7 +172,7 @@ static bool read_view(const struct trace_header *header, const char *value,
  * the value is not a number. */
 static bool read_duration_us(const char *value, int64_t *out) {
     const enum json_type type = json_type_of(value);
-    if (type != JSON_INTEGER && type != JSON_FRACTION)
+    if (type != JSON_INTEGER && type != JSON_FLOAT)
         return false;
 
     const double ms = strtod(value, NULL);
@@ -197,21 +199,21 @@ static bool read_wake_us(const char *value, int64_t *out) {
 
 /* The beginning of a program's text, made visible, for an error message. */
 struct excerpt {
-    char at[SHOWN_BYTES + VISIBLE_BYTES + sizeof "..."];
+    char at[EXCERPT_BYTES + ESCAPED_CHAR_BYTES + sizeof "..."];
 };
 
-/* Returns the first SHOWN_BYTES or so of a text, with control characters made visible, and "..."
+/* Returns the first EXCERPT_BYTES or so of a text, with control characters made visible, and "..."
  * if there is more. */
 static struct excerpt excerpt(const char *from, size_t length) {
     struct excerpt out;
-    struct text raw = text_local(SHOWN_BYTES + 8); /* one character more than is shown */
-    struct text text = text_in(out.at, sizeof out.at);
+    struct text raw = text_local(EXCERPT_BYTES + 8); /* one character more than is shown */
+    struct text text = text_init(out.at, sizeof out.at);
     text_add_n(&raw, from, length);
     const char *rest = raw.data;
     /* Each call adds one character, as \uXXXX if it is invisible, and returns how many bytes it
      * took. */
-    while (*rest != '\0' && text.length < SHOWN_BYTES)
-        rest += text_add_visible(&text, rest);
+    while (*rest != '\0' && text.length < EXCERPT_BYTES)
+        rest += text_add_escaped_char(&text, rest);
     if (*rest != '\0')
         text_add(&text, "...");
 
@@ -229,18 +231,18 @@ static void add_all_names(const struct trace_header *header, struct text *out) {
 static const char *const state_fields[] = { "role",     "term",   "leader",     "wake_in_ms",
                                             "lease_ms", "why",    "memory",     "voters",
                                             "type",     "msg_id", "in_reply_to" };
-enum { OWN_FIELDS = 8 };
+enum { STATE_FIELD_COUNT = 8 };
 /* With null, these fields count as left out. */
-enum { NULL_IS_NOTHING = STATE_HAS_TERM | STATE_HAS_LEASE | STATE_HAS_WHY };
-enum { TAKES_NUMBER = STATE_HAS_TERM | STATE_HAS_WAKE | STATE_HAS_LEASE };
+enum { NULL_MEANS_ABSENT = STATE_HAS_TERM | STATE_HAS_LEASE | STATE_HAS_REASON };
+enum { NUMERIC_FIELDS = STATE_HAS_TERM | STATE_HAS_WAKE | STATE_HAS_LEASE };
 
-static bool takes_names(unsigned field, enum json_type type) {
+static bool expects_node_names(unsigned field, enum json_type type) {
     return field == STATE_HAS_LEADER || field == STATE_HAS_VOTERS ||
-           (field == STATE_HAS_TERM && type == JSON_LIST);
+           (field == STATE_HAS_TERM && type == JSON_ARRAY);
 }
 
 /* Reads the value of one field of a `state` into *out; `field` is its STATE_HAS_... bit.
- * Returns NULL if it is valid, or else what was expected.  If the field takes_names(), the
+ * Returns NULL if it is valid, or else what was expected.  If the field expects_node_names(), the
  * caller adds the nodes' names. */
 static const char *read_field(const struct trace_header *header, unsigned field, const char *value,
                               struct parsed_line *out) {
@@ -252,16 +254,16 @@ static const char *read_field(const struct trace_header *header, unsigned field,
     case STATE_HAS_TERM:
         if (read_term(header, value, &out->term))
             return NULL;
-        return type == JSON_LIST ? "[number, name], with one of " : "an integer of 0 or more";
+        return type == JSON_ARRAY ? "[number, name], with one of " : "an integer of 0 or more";
     case STATE_HAS_LEADER:
         out->leader = read_node(header, value);
-        return is_nobody(value) || out->leader != NODE_NONE ? NULL : "null or one of ";
+        return is_null_or_empty(value) || out->leader != NODE_NONE ? NULL : "null or one of ";
     case STATE_HAS_WAKE:
         return read_wake_us(value, &out->wake_us) ? NULL : "a number or null";
     case STATE_HAS_LEASE:
         return read_duration_us(value, &out->lease_us) ? NULL : "a number or null";
-    case STATE_HAS_WHY:
-        out->why = value;
+    case STATE_HAS_REASON:
+        out->reason = value;
         return type == JSON_STRING ? NULL : "a string";
     case STATE_HAS_VOTERS:
         return read_view(header, value, &out->view) ? NULL : "a list of names, each one of ";
@@ -273,73 +275,73 @@ static const char *read_field(const struct trace_header *header, unsigned field,
 }
 
 /* Says that a `state` has no field of this name, and suggests the nearest one, or lists all. */
-static void refuse_field(const char *name, struct text *wrong) {
-    struct text word = text_local(SHOWN_BYTES);
-    json_string(name, &word);
-    const char *nearest = text_nearest(word.data, state_fields, OWN_FIELDS);
-    if (nearest == NULL && text_starts(word.data, "wake"))
+static void describe_unknown_field(const char *name, struct text *error) {
+    struct text word = text_local(EXCERPT_BYTES);
+    json_decode_string(name, &word);
+    const char *nearest = text_closest_match(word.data, state_fields, STATE_FIELD_COUNT);
+    if (nearest == NULL && text_starts_with(word.data, "wake"))
         nearest = "wake_in_ms";
 
-    text_addf(wrong, "\"state\" has no field \"%s\"; ", excerpt(word.data, word.length).at);
+    text_addf(error, "\"state\" has no field \"%s\"; ", excerpt(word.data, word.length).at);
     if (nearest != NULL)
-        text_addf(wrong, "did you mean \"%s\"?", nearest);
-    for (int i = 0; i < OWN_FIELDS && nearest == NULL; i++)
-        text_addf(wrong, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
+        text_addf(error, "did you mean \"%s\"?", nearest);
+    for (int i = 0; i < STATE_FIELD_COUNT && nearest == NULL; i++)
+        text_addf(error, "%s%s", i == 0 ? "it may have " : ", ", state_fields[i]);
 }
 
 /* Reads the fields of a `state` from out->body, and notes the valid ones in out->fields.  Only
- * the first mistake is described in `wrong`. */
+ * the first mistake is described in `error`. */
 static void parse_state(const struct trace_header *header, struct parsed_line *out,
-                        struct text *wrong) {
+                        struct text *error) {
     struct json_member member;
     out->kind = PARSED_STATE;
     out->term = TERM_NONE;
 
     for (const char *at = out->body; json_next(&at, &member);) {
         size_t i = 0; /* the usual spelling first, which is quick to compare */
-        while (i < COUNT_OF(state_fields) && !json_string_is(member.name, state_fields[i]))
+        while (i < COUNT_OF(state_fields) && !json_string_equals(member.name, state_fields[i]))
             i++;
 
         for (size_t k = 0; i == COUNT_OF(state_fields) && k < COUNT_OF(state_fields); k++) {
-            if (json_name_is(member.name, state_fields[k]))
+            if (json_name_matches(member.name, state_fields[k]))
                 i = k;
         }
 
-        if (i == COUNT_OF(state_fields) && wrong->length == 0)
-            refuse_field(member.name, wrong);
+        if (i == COUNT_OF(state_fields) && error->length == 0)
+            describe_unknown_field(member.name, error);
         /* Unknown fields and the ignored ones have no value to read. */
-        if (i >= OWN_FIELDS)
+        if (i >= STATE_FIELD_COUNT)
             continue;
 
-        if (json_type_of(member.value) == JSON_NULL && (1u << i & NULL_IS_NOTHING) != 0) {
+        if (json_type_of(member.value) == JSON_NULL && (1u << i & NULL_MEANS_ABSENT) != 0) {
             out->fields &= ~(1u << i);
-            out->denies_lease |= 1u << i == STATE_HAS_LEASE;
+            out->is_lease_null |= 1u << i == STATE_HAS_LEASE;
             continue;
         }
 
         const char *expected = read_field(header, 1u << i, member.value, out);
         /* Of a field that comes twice, the last one decides. */
         out->fields = expected == NULL ? out->fields | 1u << i : out->fields & ~(1u << i);
-        if (expected == NULL || wrong->length > 0)
+        if (expected == NULL || error->length > 0)
             continue;
 
-        text_addf(wrong, "\"%s\" of \"state\" is %s; expected %s", state_fields[i],
+        text_addf(error, "\"%s\" of \"state\" is %s; expected %s", state_fields[i],
                   excerpt(member.value, json_length(member.value)).at, expected);
         const enum json_type type = json_type_of(member.value);
-        if (takes_names(1u << i, type))
-            add_all_names(header, wrong);
-        if ((1u << i & TAKES_NUMBER) != 0 && type == JSON_STRING)
-            text_add(wrong, ", without quotes");
+        if (expects_node_names(1u << i, type))
+            add_all_names(header, error);
+        if ((1u << i & NUMERIC_FIELDS) != 0 && type == JSON_STRING)
+            text_add(error, ", without quotes");
     }
 }
 
 /* Adds an item of `survives` to its set.  Returns false if it is no known word. */
-static bool take_survived(const char *item, struct survival *out) {
+static bool add_survived(const char *item, struct fault_tolerance *out) {
     for (int i = 0; i < SURVIVES_COUNT && json_type_of(item) == JSON_STRING; i++) {
-        const char *word = survivable_info[i].word;
-        if (json_string_is(item, word))
+        const char *word = survivable_info[i].name;
+        if (json_string_equals(item, word))
             out->claimed |= 1u << i;
-        else if (json_string_is(item, short_format(SURVIVES_NO "%s", word).data))
+        else if (json_string_equals(item, short_format(SURVIVES_NO "%s", word).data))
             out->waived |= 1u << i;
         else
             continue;
@@ -349,62 +351,62 @@ static bool take_survived(const char *item, struct survival *out) {
     return false;
 }
 
-/* Reads the list `survives` of an `init_ok`, if it has one.  A mistake is described in `wrong`. */
-static void parse_survives(struct parsed_line *out, struct text *wrong) {
+/* Reads the list `survives` of an `init_ok`, if it has one.  A mistake is described in `error`. */
+static void parse_survives(struct parsed_line *out, struct text *error) {
     const char *list = json_find(out->body, "survives");
     if (list == NULL || json_type_of(list) == JSON_NULL)
         return;
 
-    bool is_valid = json_type_of(list) == JSON_LIST;
+    bool is_valid = json_type_of(list) == JSON_ARRAY;
     struct json_member item = { .value = list };
     for (const char *at = list; is_valid && json_next(&at, &item);)
-        is_valid = take_survived(item.value, &out->survives);
+        is_valid = add_survived(item.value, &out->survives);
 
     const unsigned both = out->survives.claimed & out->survives.waived;
     if (!is_valid) {
-        text_addf(wrong, "\"survives\" has %s; expected a list of [" SURVIVES_NO "]",
+        text_addf(error, "\"survives\" has %s; expected a list of [" SURVIVES_NO "]",
                   excerpt(item.value, json_length(item.value)).at);
         for (int i = 0; i < SURVIVES_COUNT; i++)
-            text_addf(wrong, "%s%s", i > 0 ? "|" : "", survivable_info[i].word);
+            text_addf(error, "%s%s", i > 0 ? "|" : "", survivable_info[i].name);
     } else if (both != 0) {
-        const char *word = survivable_info[__builtin_ctz(both)].word;
-        text_addf(wrong, "\"survives\" has both \"%s\" and \"" SURVIVES_NO "%s\"", word, word);
+        const char *word = survivable_info[__builtin_ctz(both)].name;
+        text_addf(error, "\"survives\" has both \"%s\" and \"" SURVIVES_NO "%s\"", word, word);
     }
 }
 
 /* Parses a message to ringleader itself, whose type and body are in *out already, and sets
- * out->kind.  An unknown type is described in `wrong`. */
-static void parse_own(const struct trace_header *header, struct parsed_line *out,
-                      struct text *wrong) {
+ * out->kind.  An unknown type is described in `error`. */
+static void parse_host_message(const struct trace_header *header, struct parsed_line *out,
+                               struct text *error) {
     static const char *const types[] = { "init_ok", "state", "store" };
     struct json_member member;
     if (text_equal(out->type, "init_ok")) {
         out->kind = PARSED_READY;
-        parse_survives(out, wrong);
+        parse_survives(out, error);
     } else if (text_equal(out->type, "state")) {
-        parse_state(header, out, wrong);
+        parse_state(header, out, error);
     } else if (text_equal(out->type, "store")) {
         out->kind = PARSED_STORE;
         out->stored_value = out->body;
 
         for (const char *at = out->body; json_next(&at, &member);) {
-            if (json_name_is(member.name, "value"))
+            if (json_name_matches(member.name, "value"))
                 out->stored_value = member.value;
         }
 
         /* A `value` that was found has replaced the body. */
         if (out->stored_value == out->body)
-            text_add(wrong, "\"store\" has no field \"value\"");
+            text_add(error, "\"store\" has no field \"value\"");
     } else if (!text_equal(out->type, "error")) { /* Maelstrom's reply to an unknown message */
-        const char *nearest = text_nearest(out->type, types, COUNT_OF(types));
+        const char *nearest = text_closest_match(out->type, types, COUNT_OF(types));
         if (nearest == NULL && program_is_for_maelstrom(header))
             return; /* a reply to a client */
-        text_addf(wrong, "\"%s\" is not a message that ringleader knows; ",
+        text_addf(error, "\"%s\" is not a message that ringleader knows; ",
                   excerpt(out->type, strlen(out->type)).at);
         if (nearest != NULL)
-            text_addf(wrong, "did you mean \"%s\"?", nearest);
+            text_addf(error, "did you mean \"%s\"?", nearest);
         else
-            text_add(wrong, "expected init_ok, state or store");
+            text_add(error, "expected init_ok, state or store");
     }
 }
 
@@ -412,32 +414,33 @@ static void parse_own(const struct trace_header *header, struct parsed_line *out
 
 /* Says why a line is not JSON, with advice for the usual causes.  at_byte is where parsing
  * failed. */
-static void refuse_json(const char *line, size_t length, size_t at_byte, struct text *wrong) {
+static void describe_invalid_json(const char *line, size_t length, size_t at_byte,
+                                  struct text *error) {
     const struct excerpt all = excerpt(line, length);
     const struct excerpt rest = excerpt(line + at_byte, length - at_byte);
     if (line[strspn(line, " ")] != '{') {
-        text_addf(wrong,
+        text_addf(error,
                   "is not a message: `%s`; expected {\"dest\":...,\"body\":{\"type\":...}}; print "
                   "debug output to stderr",
                   all.at);
     } else if (at_byte >= length) {
-        text_addf(wrong, "ends in the middle: `%s`", all.at);
-    } else if (text_character(line + at_byte, length - at_byte) == 0) {
-        text_addf(wrong, "is not UTF-8 here: `%s`", rest.at);
+        text_addf(error, "ends in the middle: `%s`", all.at);
+    } else if (text_char_length(line + at_byte, length - at_byte) == 0) {
+        text_addf(error, "is not UTF-8 here: `%s`", rest.at);
     } else if (line[at_byte] == '\'') {
-        text_addf(wrong,
+        text_addf(error,
                   "is not JSON: `%s`; strings need double quotes (Python: "
                   "print(json.dumps(...)))",
                   all.at);
     } else {
-        text_addf(wrong, "is not JSON from here on: `%s`", rest.at);
+        text_addf(error, "is not JSON from here on: `%s`", rest.at);
     }
 }
 
 /* Says that `dest` is not a node, and suggests what may be meant.  It says nothing if a program
  * for Maelstrom asks one of Maelstrom's services. */
-static void refuse_receiver(const struct trace_header *header, const char *dest,
-                            struct text *wrong) {
+static void describe_unknown_receiver(const struct trace_header *header, const char *dest,
+                                      struct text *error) {
     static const char *const services[] = { "lin-kv", "seq-kv", "lww-kv", "lin-tso" };
     char name[EVENT_WORD_BYTES] = "";
     (void)read_word(dest, name);
@@ -447,18 +450,18 @@ static void refuse_receiver(const struct trace_header *header, const char *dest,
             return; /* Maelstrom has it: no mistake */
     }
 
-    text_addf(wrong, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).at);
-    if (text_nearest(name, (const char *const[]){ "ringleader" }, 1) != NULL)
-        text_add(wrong, "did you mean `ringleader`? ");
+    text_addf(error, "sends to `%s`, which is not a node; ", excerpt(name, strlen(name)).at);
+    if (text_closest_match(name, (const char *const[]){ "ringleader" }, 1) != NULL)
+        text_add(error, "did you mean `ringleader`? ");
 
     for (uint8_t node = 0; node < header->elect.nodes; node++) {
         if (strcasecmp(name, program_peer_name(header, node).data) == 0)
-            text_addf(wrong, "did you mean `%s`? ", program_peer_name(header, node).data);
+            text_addf(error, "did you mean `%s`? ", program_peer_name(header, node).data);
     }
 
-    text_add(wrong, "there are ");
-    add_all_names(header, wrong);
-    text_add(wrong, " and ringleader");
+    text_add(error, "there are ");
+    add_all_names(header, error);
+    text_add(error, " and ringleader");
 }
 
 /* Reads the members that any body may have, such as type, term and msg_id, from out->body into
@@ -470,26 +473,26 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
 
     for (const char *at = out->body; json_next(&at, &member);) {
         const char *name = member.name, *value = member.value;
-        if (json_name_is(name, "type"))
+        if (json_name_matches(name, "type"))
             (void)read_word(value, out->type);
-        if (json_name_is(name, "term"))
+        if (json_name_matches(name, "term"))
             (void)read_term(header, value, &out->term);
-        if (json_name_is(name, "msg_id"))
+        if (json_name_matches(name, "msg_id"))
             (void)json_integer(value, 0, INT64_MAX, &out->msg_id);
-        /* `answers`: it is a reply to a request.  An id of 0 does not count as one. */
-        if (json_name_is(name, "in_reply_to"))
-            out->answers = json_integer(value, 1, INT64_MAX, &id);
+        /* `is_reply`: it is a reply to a request.  An id of 0 does not count as one. */
+        if (json_name_matches(name, "in_reply_to"))
+            out->is_reply = json_integer(value, 1, INT64_MAX, &id);
 
         /* For --set leader-sends: the leader that it names, or else the node that sent it first. */
         const uint8_t node =
             program_is_for_maelstrom(header) ? read_node(header, value) : NODE_NONE;
         if (node == NODE_NONE)
             continue;
-        if (json_name_is(name, "leader") || json_name_is(name, "leader_id"))
+        if (json_name_matches(name, "leader") || json_name_matches(name, "leader_id"))
             out->leader = node;
 
         for (size_t i = 0; i < COUNT_OF(origins) && out->leader == NODE_NONE; i++) {
-            if (json_name_is(name, origins[i]))
+            if (json_name_matches(name, origins[i]))
                 out->leader = node;
         }
     }
@@ -498,15 +501,15 @@ static bool parse_body(const struct trace_header *header, struct parsed_line *ou
 }
 
 bool program_parse(const struct trace_header *header, const char *line, size_t length,
-                   struct parsed_line *out, struct text *wrong) {
+                   struct parsed_line *out, struct text *error) {
     /* A text cuts what does not fit.  Space for one character is enough to tell by its length
      * whether something was wrong. */
     struct text ignored = text_local(2);
     const char *dest = NULL, *body = NULL;
     struct json_member member;
     size_t at_byte = 0;
-    if (wrong == NULL)
-        wrong = &ignored;
+    if (error == NULL)
+        error = &ignored;
 
     *out = (struct parsed_line){ .kind = PARSED_IGNORED,
                                  .term = TERM_NONE,
@@ -518,27 +521,27 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
     if (at_byte == length)
         return true;
 
-    if (!json_check(line, length, &at_byte)) {
-        refuse_json(line, length, at_byte, wrong);
+    if (!json_validate(line, length, &at_byte)) {
+        describe_invalid_json(line, length, at_byte, error);
         return false;
     }
 
     for (const char *at = line; json_next(&at, &member);) {
         const enum json_type type = json_type_of(member.value);
-        if (type == JSON_STRING && json_name_is(member.name, "dest"))
+        if (type == JSON_STRING && json_name_matches(member.name, "dest"))
             dest = member.value;
-        if (type == JSON_OBJECT && json_name_is(member.name, "body"))
+        if (type == JSON_OBJECT && json_name_matches(member.name, "body"))
             body = member.value;
 
-        if (type == JSON_STRING && json_name_is(member.name, "src")) {
+        if (type == JSON_STRING && json_name_matches(member.name, "src")) {
             out->src = read_node(header, member.value);
-            out->names_src =
-                out->src != NODE_NONE || json_string_is(member.value, our_name(header));
+            out->has_src =
+                out->src != NODE_NONE || json_string_equals(member.value, host_name(header));
         }
     }
 
     if (dest == NULL || body == NULL) {
-        text_addf(wrong, "has no %s: `%s`",
+        text_addf(error, "has no %s: `%s`",
                   dest == NULL ? "\"dest\", the name of a node or ringleader"
                                : "\"body\", an object with a \"type\"",
                   excerpt(line, length).at);
@@ -547,74 +550,76 @@ bool program_parse(const struct trace_header *header, const char *line, size_t l
 
     out->body = body;
     if (!parse_body(header, out)) {
-        text_addf(wrong, "the body %s has no \"type\"", excerpt(body, json_length(body)).at);
+        text_addf(error, "the body %s has no \"type\"", excerpt(body, json_length(body)).at);
         return false;
     }
 
-    if (json_string_is(dest, "ringleader") || json_string_is(dest, our_name(header))) {
-        parse_own(header, out, wrong);
-        return wrong->length == 0;
+    if (json_string_equals(dest, "ringleader") || json_string_equals(dest, host_name(header))) {
+        parse_host_message(header, out, error);
+        return error->length == 0;
     }
 
     out->to = read_node(header, dest);
     out->kind = out->to != NODE_NONE ? PARSED_MESSAGE : PARSED_UNKNOWN;
     if (out->kind == PARSED_UNKNOWN)
-        refuse_receiver(header, dest, wrong);
+        describe_unknown_receiver(header, dest, error);
     return true;
 }
 
 /* ---- what a `state` means ----------------------------------------------------------- */
 
-struct reported reported_none(void) {
-    struct reported self;
+struct reported_state reported_none(void) {
+    struct reported_state self;
     memset(&self, 0, sizeof self);
     self.term = TERM_NONE;
     self.leader = NODE_NONE;
     return self;
 }
 
-struct reported reported_dead(const struct reported *self) {
-    struct reported dead = reported_none();
-    dead.says_role = self->says_role;
-    dead.term = self->term;
-    dead.standing = self->standing;
-    dead.view = self->view;
-    return dead;
+struct reported_state reported_after_crash(const struct reported_state *self) {
+    struct reported_state survivor = reported_none();
+    survivor.has_role = self->has_role;
+    survivor.term = self->term;
+    survivor.standing = self->standing;
+    survivor.view = self->view;
+    return survivor;
 }
 
-void reported_restart(struct reported *self) {
-    *self = reported_dead(self);
+void reported_restart(struct reported_state *self) {
+    *self = reported_after_crash(self);
     text_copy(self->role, sizeof self->role, role_names[ROLE_FOLLOWER]);
 }
 
 /* Takes in what a `state`, whose role is in *self already, says about who votes.  Returns the
  * REPORTS_... bits for what is new.  A learner that is revived as a follower has a new role,
  * although every life begins with that one. */
-static unsigned update_voters(struct reported *self, const struct parsed_line *state) {
-    const enum standing standing = standing_after((enum standing)self->standing, self->role);
-    const unsigned news = standing != self->standing ? REPORTS_ROLE : 0;
+static unsigned update_voters(struct reported_state *self, const struct parsed_line *state) {
+    const enum voter_status standing =
+        voter_status_from_role((enum voter_status)self->standing, self->role);
+    const unsigned changes = standing != self->standing ? CHANGED_ROLE : 0;
     self->standing = (uint8_t)standing;
     if ((state->fields & STATE_HAS_VOTERS) == 0 || voter_view_equal(state->view, self->view))
-        return news;
+        return changes;
 
     self->view = state->view;
-    return news | REPORTS_VOTERS;
+    return changes | CHANGED_VOTERS;
 }
 
-unsigned reported_update(struct reported *self, uint8_t node, const struct parsed_line *state) {
+unsigned reported_update(struct reported_state *self, uint8_t node,
+                         const struct parsed_line *state) {
     const bool has_leader = (state->fields & STATE_HAS_LEADER) != 0;
     const bool has_lease = (state->fields & STATE_HAS_LEASE) != 0;
-    const bool led = reported_leads(self);
+    const bool was_leader = reported_is_leader(self);
     const char *role = (state->fields & STATE_HAS_ROLE) != 0 ? state->role : NULL;
-    self->says_role |= role != NULL;
-    if (!self->says_role && (has_leader || has_lease)) { /* then the role is implied */
+    self->has_role |= role != NULL;
+    if (!self->has_role && (has_leader || has_lease)) { /* then the role is implied */
         const bool leads = has_leader ? state->leader == node : state->lease_us > 0;
         role = role_names[leads ? ROLE_LEADER : ROLE_FOLLOWER];
     }
 
     const bool new_term = (state->fields & STATE_HAS_TERM) != 0 && state->term != self->term;
     const bool new_role = role != NULL && !text_equal(role, self->role);
-    unsigned news = new_term || new_role ? REPORTS_ROLE : 0;
+    unsigned changes = new_term || new_role ? CHANGED_ROLE : 0;
     if (new_term)
         self->term = state->term;
 
@@ -623,20 +628,20 @@ unsigned reported_update(struct reported *self, uint8_t node, const struct parse
         text_copy(self->role, sizeof self->role, role);
     }
 
-    news |= update_voters(self, state);
+    changes |= update_voters(self, state);
 
     /* A leader is its own leader, whomever its `state` names.  A new term renews its claim only
      * if the line has or implies the role, too. */
-    if (reported_leads(self)) {
-        if (!led)
+    if (reported_is_leader(self)) {
+        if (!was_leader)
             self->leader = node;
-        if (!led || has_lease || (new_term && role != NULL))
-            news |= REPORTS_LEADS;
+        if (!was_leader || has_lease || (new_term && role != NULL))
+            changes |= CHANGED_LEADERSHIP;
     } else if (has_leader) {
         if (state->leader != self->leader || (new_term && state->leader != NODE_NONE))
-            news |= REPORTS_FOLLOW;
+            changes |= CHANGED_LEADER;
         self->leader = state->leader;
     }
 
-    return news;
+    return changes;
 }

@@ -31,10 +31,10 @@
 #define IDLE_BYTES_MAX (INT64_C(2) << 30) /* resident; much of that is shared */
 
 enum {
-    IDLE_MAX = 40,   /* few runs have more lives */
-    LIVES_MAX = 256, /* of a process, which may leak descriptors or slow down */
-    GROWTH_MAX = 3,  /* of its memory since its first life, as a factor */
-    LIVES_PER_MEASUREMENT = 8,
+    IDLE_MAX = 40,  /* few runs have more lives */
+    USES_MAX = 256, /* of a process, which may leak descriptors or slow down */
+    GROWTH_MAX = 3, /* of its memory since its first life, as a factor */
+    USES_PER_MEASUREMENT = 8,
     REFERENCES_MAX = 96,
     FIRST_PROBES = 128, /* until so many have passed, each reuse has one */
     REUSES_PER_PROBE = 16,
@@ -42,22 +42,22 @@ enum {
 };
 
 /* What a process has been through. */
-struct wear {
+struct usage {
     uint64_t run; /* the number of its last one */
-    int lives;
+    int uses;
     int64_t first_bytes, bytes; /* resident after its first life, and lately */
 };
 
 struct used_process {
     struct process process;
-    struct wear wear;
+    struct usage usage;
 };
 
 /* A step is a line with its answer. */
 struct step_kind {
     char type[EVENT_WORD_BYTES]; /* of the line */
     enum role role;              /* of the node that got it */
-    bool acts;                   /* the answer is more than a `state` */
+    bool has_effects;            /* the answer is more than a `state` */
 };
 
 struct step_kinds {
@@ -68,7 +68,7 @@ struct step_kinds {
 struct process_pool {
     atomic_bool has_stopped, is_tainted;
     pthread_mutex_t lock; /* of all that follows */
-    enum reuse_obstacle obstacle;
+    enum reuse_blocker blocker;
     uint64_t runs, reuses, probes;
     struct rng rng;
 
@@ -77,15 +77,15 @@ struct process_pool {
 
     /* What new processes have done.  A reference never changes, so it is read without the lock. */
     int reference_count;
-    struct life reference[REFERENCES_MAX];
+    struct transcript reference[REFERENCES_MAX];
     struct step_kinds kinds;
-    uint64_t came_without[KINDS_MAX]; /* for each kind, those that have not always preceded it */
+    uint64_t seen_without[KINDS_MAX]; /* for each kind, those that have not always preceded it */
 };
 
 struct pool_node {
     bool is_recorded; /* it lives, began without files, and all its answers were whole */
-    struct wear wear;
-    struct life life;
+    struct usage usage;
+    struct transcript transcript;
     struct step_kinds kinds;
 };
 
@@ -98,10 +98,10 @@ struct pool_run {
 
 /* ---- idle processes ---- */
 
-static void stop_reuse(struct process_pool *self, enum reuse_obstacle obstacle) {
+static void stop_reuse(struct process_pool *self, enum reuse_blocker blocker) {
     pthread_mutex_lock(&self->lock);
     if (!atomic_exchange(&self->has_stopped, true))
-        self->obstacle = obstacle;
+        self->blocker = blocker;
     if (self->reuses > 0)
         self->is_tainted = true;
 
@@ -111,10 +111,10 @@ static void stop_reuse(struct process_pool *self, enum reuse_obstacle obstacle) 
 }
 
 /* Takes the oldest process whose last life was not in this run.  Returns false if there is none. */
-static bool take_idle(struct process_pool *self, uint64_t run, struct used_process *out) {
+static bool pop_idle(struct process_pool *self, uint64_t run, struct used_process *out) {
     pthread_mutex_lock(&self->lock);
     int i = 0;
-    while (i < self->idle_count && self->idle[i].wear.run == run)
+    while (i < self->idle_count && self->idle[i].usage.run == run)
         i++;
 
     const bool is_found = i < self->idle_count;
@@ -128,50 +128,50 @@ static bool take_idle(struct process_pool *self, uint64_t run, struct used_proce
     return is_found;
 }
 
-static void count_life(struct used_process *used) {
-    struct wear *wear = &used->wear;
-    if (wear->lives++ % LIVES_PER_MEASUREMENT != 0)
+static void count_use(struct used_process *used) {
+    struct usage *usage = &used->usage;
+    if (usage->uses++ % USES_PER_MEASUREMENT != 0)
         return;
 
-    struct core_meter meter;
-    core_meter_open_process(&meter, used->process.pid);
-    wear->bytes = meter.totals.resident_bytes;
-    core_meter_close(&meter);
+    struct cpu_meter meter;
+    cpu_meter_open_process(&meter, used->process.pid);
+    usage->bytes = meter.totals.resident_bytes;
+    cpu_meter_close(&meter);
 
-    if (wear->lives == 1)
-        wear->first_bytes = wear->bytes;
+    if (usage->uses == 1)
+        usage->first_bytes = usage->bytes;
 }
 
-static bool is_worn_out(const struct wear *wear) {
-    return wear->lives >= LIVES_MAX || wear->bytes > GROWTH_MAX * wear->first_bytes;
+static bool should_retire(const struct usage *usage) {
+    return usage->uses >= USES_MAX || usage->bytes > GROWTH_MAX * usage->first_bytes;
 }
 
 /* The caller holds the lock. */
 static bool has_capacity(const struct process_pool *self, int64_t bytes) {
     for (int i = 0; i < self->idle_count; i++)
-        bytes += self->idle[i].wear.bytes;
+        bytes += self->idle[i].usage.bytes;
     return !self->has_stopped && self->idle_count < IDLE_MAX && bytes <= IDLE_BYTES_MAX;
 }
 
 static void empty_log(struct process *process) {
     struct text path = text_local(PATH_MAX);
-    process_log(process, &path);
+    process_log_path(process, &path);
     if (truncate(path.data, 0) == 0)
-        process->log_begin = 0;
+        process->log_offset = 0;
 }
 
 /* Keeps a process whose life is over, or else closes it. */
 static void put_idle(struct process_pool *self, struct used_process *used) {
-    count_life(used);
+    count_use(used);
     empty_log(&used->process);
 
     pthread_mutex_lock(&self->lock);
-    const bool is_kept = !is_worn_out(&used->wear) && has_capacity(self, used->wear.bytes);
-    if (is_kept)
+    const bool is_reusable = !should_retire(&used->usage) && has_capacity(self, used->usage.bytes);
+    if (is_reusable)
         self->idle[self->idle_count++] = *used;
     pthread_mutex_unlock(&self->lock);
 
-    if (!is_kept)
+    if (!is_reusable)
         process_close(&used->process);
 }
 
@@ -181,7 +181,7 @@ static void put_idle(struct process_pool *self, struct used_process *used) {
 static int intern_kind(struct step_kinds *self, const struct step_kind *kind) {
     int i = 0;
     while (i < self->count &&
-           (self->kind[i].role != kind->role || self->kind[i].acts != kind->acts ||
+           (self->kind[i].role != kind->role || self->kind[i].has_effects != kind->has_effects ||
             !text_equal(self->kind[i].type, kind->type)))
         i++;
 
@@ -191,7 +191,7 @@ static int intern_kind(struct step_kinds *self, const struct step_kind *kind) {
 }
 
 /* Notes the order of the steps in a life, and returns whether it is novel. */
-static bool note_order(struct process_pool *self, const struct step_kinds *kinds) {
+static bool record_order(struct process_pool *self, const struct step_kinds *kinds) {
     uint64_t missing = UINT64_MAX;
     bool is_novel = false;
 
@@ -201,8 +201,8 @@ static bool note_order(struct process_pool *self, const struct step_kinds *kinds
         if (kind == KINDS_MAX)
             continue;
 
-        is_novel |= (missing & ~self->came_without[kind]) != 0;
-        self->came_without[kind] |= missing;
+        is_novel |= (missing & ~self->seen_without[kind]) != 0;
+        self->seen_without[kind] |= missing;
         missing &= ~(UINT64_C(1) << kind);
     }
 
@@ -211,11 +211,11 @@ static bool note_order(struct process_pool *self, const struct step_kinds *kinds
 }
 
 /* Takes the record over if there is room for it. */
-static void add_reference(struct process_pool *self, struct life *life) {
+static void add_reference(struct process_pool *self, struct transcript *transcript) {
     pthread_mutex_lock(&self->lock);
     if (self->reference_count < REFERENCES_MAX) {
-        self->reference[self->reference_count++] = *life;
-        *life = (struct life){ .is_full = false };
+        self->reference[self->reference_count++] = *transcript;
+        *transcript = (struct transcript){ .is_full = false };
     }
 
     pthread_mutex_unlock(&self->lock);
@@ -224,14 +224,14 @@ static void add_reference(struct process_pool *self, struct life *life) {
 /* ---- probes and audits ---- */
 
 /* Returns whether a process repeats a life.  If not, it is closed. */
-static bool repeats(struct process_pool *self, struct process *process, const struct life *life,
-                    int64_t timeout_ns) {
-    const enum replay_end end = life_replay(life, process, timeout_ns);
+static bool reproduces(struct process_pool *self, struct process *process,
+                       const struct transcript *transcript, int64_t timeout_ns) {
+    const enum replay_result result = transcript_replay(transcript, process, timeout_ns);
     if (process_has_files(process))
-        stop_reuse(self, OBSTACLE_FILES);
-    else if (end == REPLAY_DIFFERS)
-        stop_reuse(self, OBSTACLE_LEFTOVER);
-    else if (end == REPLAY_SAME)
+        stop_reuse(self, BLOCKER_FILES);
+    else if (result == REPLAY_DIFFERS)
+        stop_reuse(self, BLOCKER_LEAKED_STATE);
+    else if (result == REPLAY_SAME)
         return true;
 
     process_close(process);
@@ -240,26 +240,26 @@ static bool repeats(struct process_pool *self, struct process *process, const st
 
 /* Probes a process if that is due.  One that does not pass is closed. */
 static bool passes_probe(struct process_pool *self, struct process *process) {
-    const struct life *life = NULL;
+    const struct transcript *transcript = NULL;
 
     pthread_mutex_lock(&self->lock);
     if (self->probes < FIRST_PROBES || self->reuses % REUSES_PER_PROBE == 0) {
-        life = &self->reference[rng_below(&self->rng, (uint32_t)self->reference_count)];
+        transcript = &self->reference[rng_below(&self->rng, (uint32_t)self->reference_count)];
         self->probes++;
     }
 
     pthread_mutex_unlock(&self->lock);
-    return life == NULL || repeats(self, process, life, ANSWER_STEP_NS);
+    return transcript == NULL || reproduces(self, process, transcript, RESPONSE_TIMEOUT_NS);
 }
 
-static void audit(const struct pool_run *run, struct life *life) {
+static void audit(const struct pool_run *run, struct transcript *transcript) {
     struct used_process fresh = { { .in = -1, .out = -1 }, { .run = run->number } };
     struct err_info info;
     if (process_start(&fresh.process, run->host->launcher, run->host->command, &info) != ERR_NONE ||
-        !repeats(run->pool, &fresh.process, life, ANSWER_INIT_NS))
+        !reproduces(run->pool, &fresh.process, transcript, RESPONSE_INIT_TIMEOUT_NS))
         return;
 
-    add_reference(run->pool, life);
+    add_reference(run->pool, transcript);
     put_idle(run->pool, &fresh);
 }
 
@@ -282,20 +282,20 @@ void pool_close(struct process_pool *self) {
     for (int i = 0; i < self->idle_count; i++)
         process_close(&self->idle[i].process);
     for (int i = 0; i < self->reference_count; i++)
-        life_free(&self->reference[i]);
+        transcript_free(&self->reference[i]);
 
     pthread_mutex_destroy(&self->lock);
     free(self);
 }
 
-enum reuse_obstacle pool_obstacle(struct process_pool *self) {
+enum reuse_blocker pool_blocker(struct process_pool *self) {
     pthread_mutex_lock(&self->lock);
-    const enum reuse_obstacle obstacle = self->obstacle;
+    const enum reuse_blocker blocker = self->blocker;
     pthread_mutex_unlock(&self->lock);
-    return obstacle;
+    return blocker;
 }
 
-const atomic_bool *pool_stop(const struct process_pool *self) {
+const atomic_bool *pool_stopped_flag(const struct process_pool *self) {
     return &self->has_stopped;
 }
 
@@ -303,14 +303,14 @@ bool pool_is_tainted(const struct process_pool *self) {
     return self->is_tainted;
 }
 
-void pool_distrust(struct process_pool *self) {
-    stop_reuse(self, OBSTACLE_LEFTOVER);
+void pool_taint(struct process_pool *self) {
+    stop_reuse(self, BLOCKER_LEAKED_STATE);
     self->is_tainted = true;
 }
 
-void pool_test_now(struct process_pool *self) {
+void pool_probe_idle(struct process_pool *self) {
     struct used_process used;
-    while (self->reuses > 0 && self->probes < FIRST_PROBES && take_idle(self, 0, &used) &&
+    while (self->reuses > 0 && self->probes < FIRST_PROBES && pop_idle(self, 0, &used) &&
            passes_probe(self, &used.process))
         put_idle(self, &used);
 }
@@ -342,18 +342,18 @@ static bool count_reuse(struct process_pool *self) {
     return is_allowed;
 }
 
-bool pool_begin_life(struct pool_run *self, uint8_t node) {
+bool pool_acquire(struct pool_run *self, uint8_t node) {
     if (self == NULL)
         return false;
 
-    struct pool_node *own = &self->node[node];
+    struct pool_node *entry = &self->node[node];
     struct process *process = &self->host->node[node].process;
-    own->is_recorded = !process_has_files(process);
-    own->wear = (struct wear){ .lives = 0 };
-    own->kinds.count = 0;
+    entry->is_recorded = !process_has_files(process);
+    entry->usage = (struct usage){ .uses = 0 };
+    entry->kinds.count = 0;
 
     struct used_process used;
-    if (!own->is_recorded || !take_idle(self->pool, self->number, &used))
+    if (!entry->is_recorded || !pop_idle(self->pool, self->number, &used))
         return false;
     if (!passes_probe(self->pool, &used.process) || !count_reuse(self->pool)) {
         process_close(&used.process);
@@ -362,70 +362,71 @@ bool pool_begin_life(struct pool_run *self, uint8_t node) {
 
     process_close(process);
     *process = used.process;
-    own->wear = used.wear;
+    entry->usage = used.usage;
     return true;
 }
 
-void pool_note_line(struct pool_run *self, uint8_t node) {
+void pool_record_line(struct pool_run *self, uint8_t node) {
     if (self != NULL && self->node[node].is_recorded)
-        life_add_line(&self->node[node].life, self->host->line, self->host->line_bytes);
+        transcript_add_line(&self->node[node].transcript, self->host->line, self->host->line_bytes);
 }
 
-void pool_note_answer(struct pool_run *self, uint8_t node, const struct answer *answer,
-                      enum answer_end end) {
+void pool_record_response(struct pool_run *self, uint8_t node, const struct response *response,
+                          enum response_status status) {
     if (self == NULL)
         return;
 
-    struct pool_node *own = &self->node[node];
-    own->is_recorded &= end == ANSWER_WHOLE;
-    if (!own->is_recorded || own->life.is_full)
+    struct pool_node *entry = &self->node[node];
+    entry->is_recorded &= status == RESPONSE_COMPLETE;
+    if (!entry->is_recorded || entry->transcript.is_full)
         return;
 
     const struct host_node *program = &self->host->node[node];
     struct step_kind kind = { .role = role_by_name(program->reported.role),
-                              .acts = answer->count > 1 };
-    text_copy(kind.type, sizeof kind.type, program->asked);
-    (void)intern_kind(&own->kinds, &kind);
-    life_add_answer(&own->life, answer);
+                              .has_effects = response->count > 1 };
+    text_copy(kind.type, sizeof kind.type, program->request_type);
+    (void)intern_kind(&entry->kinds, &kind);
+    transcript_add_response(&entry->transcript, response);
 }
 
 /* Has a node's program kept to the protocol, and has all that it wrote been read? */
-static bool has_ended_well(const struct pool_run *self, uint8_t node) {
+static bool has_ended_cleanly(const struct pool_run *self, uint8_t node) {
     const struct host_node *program = &self->host->node[node];
-    return self->node[node].is_recorded && self->host->sim.ring.err == ERR_NONE &&
-           program->mistakes == 0 && program->process.pid != 0 &&
+    return self->node[node].is_recorded && self->host->sim.network.err == ERR_NONE &&
+           program->protocol_errors == 0 && program->process.pid != 0 &&
            buffer_bytes(&program->process.output) == 0;
 }
 
-static void take_back(struct pool_run *self, struct pool_node *own, struct process *process) {
-    const bool is_novel = note_order(self->pool, &own->kinds);
-    if (own->wear.lives == 0)
-        add_reference(self->pool, &own->life);
+static void return_to_pool(struct pool_run *self, struct pool_node *entry,
+                           struct process *process) {
+    const bool is_novel = record_order(self->pool, &entry->kinds);
+    if (entry->usage.uses == 0)
+        add_reference(self->pool, &entry->transcript);
     else if (is_novel)
-        audit(self, &own->life);
+        audit(self, &entry->transcript);
 
-    own->wear.run = self->number;
-    put_idle(self->pool, &(struct used_process){ *process, own->wear });
+    entry->usage.run = self->number;
+    put_idle(self->pool, &(struct used_process){ *process, entry->usage });
     *process = (struct process){ .in = -1, .out = -1 };
 }
 
-void pool_end_life(struct pool_run *self, uint8_t node) {
+void pool_release(struct pool_run *self, uint8_t node) {
     if (self == NULL)
         return;
 
-    struct pool_node *own = &self->node[node];
+    struct pool_node *entry = &self->node[node];
     struct process *process = &self->host->node[node].process;
     if (process_has_files(process))
-        stop_reuse(self->pool, OBSTACLE_FILES);
-    else if (has_ended_well(self, node) && !self->pool->has_stopped)
-        take_back(self, own, process);
+        stop_reuse(self->pool, BLOCKER_FILES);
+    else if (has_ended_cleanly(self, node) && !self->pool->has_stopped)
+        return_to_pool(self, entry, process);
 
-    own->is_recorded = false;
-    life_free(&own->life);
+    entry->is_recorded = false;
+    transcript_free(&entry->transcript);
 }
 
 void pool_leave(struct pool_run *self) {
     for (uint8_t node = 0; self != NULL && node < self->host->header.elect.nodes; node++)
-        pool_end_life(self, node);
+        pool_release(self, node);
     free(self);
 }

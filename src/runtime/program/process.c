@@ -40,13 +40,13 @@ enum {
 };
 
 int process_shell_status(int status) {
-    return WIFSIGNALED(status) ? SHELL_SIGNAL + WTERMSIG(status) : WEXITSTATUS(status);
+    return WIFSIGNALED(status) ? SHELL_SIGNAL_BASE + WTERMSIG(status) : WEXITSTATUS(status);
 }
 
 int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment, int in, int out,
                         const char *log, short group) {
     posix_spawn_file_actions_t files;
-    posix_spawnattr_t how;
+    posix_spawnattr_t attributes;
     sigset_t blocked, restored;
 
     /* Ctrl-Z reaches the child until it has its own group.  If that stopped it before the exec, we
@@ -56,10 +56,11 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
     sigemptyset(&restored); /* we ignore these */
     sigaddset(&restored, SIGPIPE);
     sigaddset(&restored, SIGXFSZ);
-    (void)posix_spawnattr_init(&how);
-    posix_spawnattr_setflags(&how, (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
-    posix_spawnattr_setsigmask(&how, &blocked);
-    posix_spawnattr_setsigdefault(&how, &restored);
+    (void)posix_spawnattr_init(&attributes);
+    posix_spawnattr_setflags(&attributes,
+                             (short)(group | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF));
+    posix_spawnattr_setsigmask(&attributes, &blocked);
+    posix_spawnattr_setsigdefault(&attributes, &restored);
 
     /* Programs expect to block. */
     (void)fcntl(in, F_SETFL, 0);
@@ -76,19 +77,19 @@ int process_spawn_shell(pid_t *pid, char *const arguments[], char **environment,
     if (error == 0)
         error = posix_spawn_file_actions_adddup2(&files, out, STDOUT_FILENO);
     if (error == 0)
-        error = posix_spawn(pid, "/bin/sh", &files, &how, arguments, environment);
+        error = posix_spawn(pid, "/bin/sh", &files, &attributes, arguments, environment);
     /* Discard such a Ctrl-Z, or it stops the shell as soon as that unblocks its signals. */
     if (error == 0)
         (void)kill(*pid, SIGCONT);
 
     (void)posix_spawn_file_actions_destroy(&files);
-    (void)posix_spawnattr_destroy(&how);
+    (void)posix_spawnattr_destroy(&attributes);
     return error;
 }
 
 /* ---- /proc -------------------------------------------------------------------------- */
 
-bool process_inspect(long pid, struct process_seen *out) {
+bool process_inspect(long pid, struct process_info *out) {
     /* fields of /proc/PID/stat, counted after the name */
     enum { PARENT = 1, GROUP = 2, FIRST_TIME = 11, LAST_TIME = 14, BEGIN = 19 };
     char path[64], line[400];
@@ -103,7 +104,7 @@ bool process_inspect(long pid, struct process_seen *out) {
 
     const char *name = line + strcspn(line, "(") + 1;
     /* The state follows the name: R runs or is ready to, D waits for a disk. */
-    *out = (struct process_seen){ .pid = (pid_t)pid, .runs = at[2] == 'R' || at[2] == 'D' };
+    *out = (struct process_info){ .pid = (pid_t)pid, .is_runnable = at[2] == 'R' || at[2] == 'D' };
     snprintf(out->name, sizeof out->name, "%.*s", (int)(at - name), name);
 
     for (int i = 0; i <= BEGIN && (at = strchr(at, ' ')) != NULL; i++) {
@@ -115,15 +116,15 @@ bool process_inspect(long pid, struct process_seen *out) {
         /* The four times are user and system time, its own and that of children it has waited
          * for. */
         if (i >= FIRST_TIME && i <= LAST_TIME)
-            out->used_ticks += value;
+            out->cpu_ticks += value;
         if (i == BEGIN)
-            out->begun_ticks = value;
+            out->start_ticks = value;
     }
 
     return true;
 }
 
-bool process_next(DIR *proc, struct process_seen *out) {
+bool process_next(DIR *proc, struct process_info *out) {
     for (const struct dirent *entry; (entry = readdir(proc)) != NULL;) {
         if (process_inspect(strtol(entry->d_name, NULL, 10), out))
             return true;
@@ -131,23 +132,23 @@ bool process_next(DIR *proc, struct process_seen *out) {
     return false;
 }
 
-bool process_is_busy(const struct process *self, int64_t *used_ns) {
-    struct process_seen seen;
-    bool runs = false;
+bool process_is_busy(const struct process *self, int64_t *cpu_ns) {
+    struct process_info info;
+    bool is_runnable = false;
     DIR *proc = opendir("/proc");
     if (proc == NULL)
         return false;
 
-    *used_ns = 0;
-    while (process_next(proc, &seen)) {
-        if (seen.group != self->pid)
+    *cpu_ns = 0;
+    while (process_next(proc, &info)) {
+        if (info.group != self->pid)
             continue;
-        runs |= seen.runs;
-        *used_ns += (int64_t)seen.used_ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
+        is_runnable |= info.is_runnable;
+        *cpu_ns += (int64_t)info.cpu_ticks * (NS_PER_S / sysconf(_SC_CLK_TCK));
     }
 
     closedir(proc);
-    return runs;
+    return is_runnable;
 }
 
 /* ---- its files ---------------------------------------------------------------------- */
@@ -163,7 +164,7 @@ static struct path path_of(const struct process *self, const char *suffix) {
     return path;
 }
 
-void process_log(const struct process *self, struct text *path) {
+void process_log_path(const struct process *self, struct text *path) {
     text_addf(path, "%s", path_of(self, ".log").at);
 }
 
@@ -173,21 +174,23 @@ static int64_t log_size(const struct process *self) {
     return stat(path_of(self, ".log").at, &log) == 0 ? log.st_size : 0;
 }
 
-bool process_keep_log(struct process *self, struct launcher *launcher, const char *path) {
+bool process_set_persistent_log(struct process *self, struct launcher *launcher, const char *path) {
     REQUIRE(self->launcher == NULL);
-    *self = (struct process){
-        .launcher = launcher, .folder = ++launcher->started, .in = -1, .out = -1, .keeps_log = true
-    };
+    *self = (struct process){ .launcher = launcher,
+                              .folder = ++launcher->folder_count,
+                              .in = -1,
+                              .out = -1,
+                              .has_persistent_log = true };
     return symlink(path, path_of(self, ".log").at) == 0;
 }
 
 bool process_trim_log(struct process *self) {
-    if (self->launcher == NULL || self->keeps_log || log_size(self) <= LOG_BYTES_MAX)
+    if (self->launcher == NULL || self->has_persistent_log || log_size(self) <= LOG_BYTES_MAX)
         return false;
     if (truncate(path_of(self, ".log").at, 0) != 0)
         return false;
 
-    self->log_begin = 0; /* it appends */
+    self->log_offset = 0; /* it appends */
     return true;
 }
 
@@ -254,19 +257,19 @@ static int spawn_program(struct process *self, const char *command, int in, int 
         return errno;
 
     /* Our environment, then its own variables: of two with one name the shell takes the later. */
-    size_t count = 0, more = 0;
+    size_t count = 0, extra = 0;
     while (environ[count] != NULL)
         count++;
     for (char *at = self->variables; at != NULL && *at != '\0'; at += strlen(at) + 1)
-        more++;
+        extra++;
 
     /* The two more are for NODE_DIR and the final NULL. */
-    char **environment = calloc(count + more + 2, sizeof *environment);
+    char **environment = calloc(count + extra + 2, sizeof *environment);
     if (environment == NULL)
         return ENOMEM;
 
     memcpy(environment, environ, count * sizeof *environment);
-    for (char *at = self->variables; more > 0; more--, at += strlen(at) + 1)
+    for (char *at = self->variables; extra > 0; extra--, at += strlen(at) + 1)
         environment[count++] = at;
     environment[count] = node_dir;
 
@@ -285,15 +288,15 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
 
     self->launcher = launcher;
     if (self->folder == 0)
-        self->folder = ++launcher->started;
+        self->folder = ++launcher->folder_count;
     self->input.begin = 0;
     self->input.end = 0;
     self->output.begin = 0;
     self->output.end = 0;
-    self->searched = 0;
-    self->skips = false;
-    self->frozen = false;
-    self->log_begin = log_size(self);
+    self->searched_bytes = 0;
+    self->is_skipping_line = false;
+    self->is_stopped = false;
+    self->log_offset = log_size(self);
 
     /* A process may get a socket as stdin, to send us a descriptor through it.  Both
      * calls set errno and leave -1 in both ends if they fail. */
@@ -310,20 +313,20 @@ enum err process_start(struct process *self, struct launcher *launcher, const ch
     }
 
     self->pid = 0;
-    process_hang_up(self);
-    const char *what = piped ? "cannot start" : "no file descriptor left for";
-    return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s a node's program: %s", what,
+    process_close_pipes(self);
+    const char *message = piped ? "cannot start" : "no file descriptor left for";
+    return err_describe(info, piped ? ERR_NO_THREAD : ERR_NO_FD, "%s a node's program: %s", message,
                         strerror(error));
 }
 
-void process_freeze(struct process *self, bool frozen) {
-    if (self->pid == 0 || self->frozen == frozen)
+void process_set_stopped(struct process *self, bool is_stopped) {
+    if (self->pid == 0 || self->is_stopped == is_stopped)
         return;
-    self->frozen = frozen;
-    (void)kill(-self->pid, frozen ? SIGSTOP : SIGCONT);
+    self->is_stopped = is_stopped;
+    (void)kill(-self->pid, is_stopped ? SIGSTOP : SIGCONT);
 }
 
-void process_hang_up(struct process *self) {
+void process_close_pipes(struct process *self) {
     if (self->launcher == NULL)
         return; /* zeroed: 0 is not our pipe */
     sys_close(&self->in);
@@ -353,27 +356,27 @@ static void kill_group(struct process *self) {
 }
 
 void process_reap(struct process *self) {
-    siginfo_t ended = { .si_pid = 0 };
+    siginfo_t child = { .si_pid = 0 };
     if (self->pid == 0)
         return;
     /* WNOWAIT leaves it a zombie, so that no other process can get the number of its group. */
-    const int answer = waitid(P_PID, (id_t)self->pid, &ended, WEXITED | WNOWAIT | WNOHANG);
-    if (answer != 0 || ended.si_pid != 0)
+    const int result = waitid(P_PID, (id_t)self->pid, &child, WEXITED | WNOWAIT | WNOHANG);
+    if (result != 0 || child.si_pid != 0)
         kill_group(self);
 }
 
 void process_kill(struct process *self) {
     if (self->pid != 0)
         kill_group(self);
-    process_hang_up(self);
+    process_close_pipes(self);
 }
 
-void process_end(struct process *self, int64_t timeout_ns) {
+void process_shut_down(struct process *self, int64_t timeout_ns) {
     const int64_t until_ns = sys_real_ns() + timeout_ns;
     if (self->pid == 0)
         return;
 
-    process_freeze(self, false);
+    process_set_stopped(self, false);
     sys_close(&self->in);
     for (process_reap(self); self->pid != 0 && sys_real_ns() < until_ns; process_reap(self))
         (void)sys_poll(NULL, 0, 2 * NS_PER_MS);
@@ -413,7 +416,7 @@ bool process_flush(struct process *self) {
         const ssize_t written = write(self->in, input->data + input->begin, buffer_bytes(input));
         if (written > 0) {
             input->begin += (size_t)written;
-            self->written += (uint64_t)written;
+            self->written_bytes += (uint64_t)written;
         } else if (errno == EAGAIN) {
             return false;
         } else if (errno != EINTR) {
@@ -425,24 +428,25 @@ bool process_flush(struct process *self) {
 }
 
 /* Takes the line of so many bytes, and its newline, from the front of the buffered output.
- * Returns PROCESS_LONG if it is too long or is the end of a line that was, and else
+ * Returns PROCESS_LINE_TOO_LONG if it is too long or is the end of a line that was, and else
  * PROCESS_LINE. */
-static enum process_read take_line(struct process *self, size_t bytes, const char **line,
-                                   size_t *length) {
+static enum process_read_result consume_line(struct process *self, size_t bytes, const char **line,
+                                             size_t *length) {
     const char *from = self->output.data + self->output.begin;
-    const bool skipped = self->skips;
+    const bool skipped = self->is_skipping_line;
     size_t second;
     *line = from;
     *length = bytes > 0 && from[bytes - 1] == '\r' ? bytes - 1 : bytes;
     self->output.begin += bytes + 1;
-    self->searched = 0;
-    self->skips = false;
+    self->searched_bytes = 0;
+    self->is_skipping_line = false;
     if (skipped || *length > PROGRAM_LINE_BYTES)
-        return PROCESS_LONG;
+        return PROCESS_LINE_TOO_LONG;
 
     /* Two threads that print at once may put two messages on one line.
-     * json_check() then fails where the second begins, and that one is left for the next call. */
-    if (memmem(from, *length, "}{", 2) != NULL && !json_check(from, *length, &second) &&
+     * json_validate() then fails where the second begins, and that one is left for the next call.
+     */
+    if (memmem(from, *length, "}{", 2) != NULL && !json_validate(from, *length, &second) &&
         second > 0 && second < *length && from[second - 1] == '}' && from[second] == '{') {
         self->output.begin -= bytes + 1 - second;
         *length = second;
@@ -451,25 +455,27 @@ static enum process_read take_line(struct process *self, size_t bytes, const cha
     return PROCESS_LINE;
 }
 
-enum process_read process_read_line(struct process *self, const char **line, size_t *length) {
+enum process_read_result process_read_line(struct process *self, const char **line,
+                                           size_t *length) {
     struct buffer *output = &self->output;
     for (;;) {
         const size_t bytes = buffer_bytes(output);
-        if (bytes > self->searched) {
+        if (bytes > self->searched_bytes) {
             const char *from = output->data + output->begin;
-            const char *newline = memchr(from + self->searched, '\n', bytes - self->searched);
+            const char *newline =
+                memchr(from + self->searched_bytes, '\n', bytes - self->searched_bytes);
             if (newline != NULL)
-                return take_line(self, (size_t)(newline - from), line, length);
-            self->searched = bytes;
+                return consume_line(self, (size_t)(newline - from), line, length);
+            self->searched_bytes = bytes;
         }
 
         /* There is no newline, and too much for a line even if the last byte is the CR of a
          * CRLF. */
         if (bytes > PROGRAM_LINE_BYTES + 1) {
             output->begin = output->end;
-            self->searched = 0;
-            self->skips = true;
-            return PROCESS_LONG;
+            self->searched_bytes = 0;
+            self->is_skipping_line = true;
+            return PROCESS_LINE_TOO_LONG;
         }
 
         if (self->out < 0)
@@ -491,7 +497,7 @@ enum process_read process_read_line(struct process *self, const char **line, siz
     /* It has ended even if a process that left its group still holds its stdout. */
     if (self->out < 0)
         process_reap(self);
-    return self->pid == 0 ? PROCESS_ENDED : PROCESS_NOTHING;
+    return self->pid == 0 ? PROCESS_EXITED : PROCESS_NO_DATA;
 }
 
 /* ---- its last words ----------------------------------------------------------------- */
@@ -521,14 +527,14 @@ void process_last_stderr(const struct process *self, struct text *out) {
     text_add_n(out, line, strnlen(line, (size_t)(tail + end - line)));
 }
 
-void process_last_words(const struct process *self, struct text *out) {
+void process_stderr_tail(const struct process *self, struct text *out) {
     if (self->launcher == NULL)
         return;
 
-    struct last_words words = { .since_error = 0 };
+    struct stderr_tail tail = { .messages_since_error = 0 };
     const int64_t size = log_size(self);
     bool is_within_line = false;
-    for (int64_t at = time_max(size - TRACE_BYTES, self->log_begin); at < size;) {
+    for (int64_t at = time_max(size - TRACE_BYTES, self->log_offset); at < size;) {
         char part[TAIL_BYTES];
         size_t length = read_log(self, at, part);
         if (length == 0)
@@ -539,12 +545,12 @@ void process_last_words(const struct process *self, struct text *out) {
         if (end != NULL)
             length = (size_t)(end + 1 - part);
         if (!is_within_line)
-            last_words_take(&words, part, length);
+            stderr_tail_add(&tail, part, length);
         is_within_line = end == NULL;
         at += (int64_t)length;
     }
 
-    last_words_describe(&words, out);
+    stderr_tail_describe(&tail, out);
 }
 
 void process_describe_exit(const struct process *self, struct text *out) {
@@ -553,9 +559,9 @@ void process_describe_exit(const struct process *self, struct text *out) {
     const int status = WEXITSTATUS(self->status);
     /* The ordinary signals have numbers below 32; a higher status is the program's own. */
     const bool by_shell =
-        WIFEXITED(self->status) && status > SHELL_SIGNAL && status < SHELL_SIGNAL + 32;
-    const int number = by_shell ? status - SHELL_SIGNAL : WTERMSIG(self->status);
-    process_last_words(self, &reason);
+        WIFEXITED(self->status) && status > SHELL_SIGNAL_BASE && status < SHELL_SIGNAL_BASE + 32;
+    const int number = by_shell ? status - SHELL_SIGNAL_BASE : WTERMSIG(self->status);
+    process_stderr_tail(self, &reason);
 
     if (WIFSIGNALED(self->status) || by_shell) {
         text_addf(out, "signal %d (%s)", number, strsignal(number));

@@ -13,33 +13,33 @@
 #include "runtime/threads/cpu_meter.h"
 #include "runtime/threads/sys.h"
 
-void own_time_restart(struct own_time *self, const struct process *process) {
-    own_time_close(self);
+void program_clock_restart(struct program_clock *self, const struct process *process) {
+    program_clock_close(self);
     self->process = process;
-    core_meter_open_process(&self->meter, process->pid);
+    cpu_meter_open_process(&self->meter, process->pid);
     (void)process_is_busy(process, &self->used_ns);
-    self->from_ns = sys_real_ns();
-    self->read_ns = self->from_ns;
+    self->start_ns = sys_real_ns();
+    self->read_ns = self->start_ns;
 }
 
-int64_t own_time_read_ns(struct own_time *self) {
+int64_t program_clock_read_ns(struct program_clock *self) {
     const int64_t read_before_ns = self->read_ns, used_before_ns = self->used_ns;
     self->read_ns = sys_real_ns();
-    const bool is_ready = process_is_busy(self->process, &self->used_ns);
+    const bool is_runnable = process_is_busy(self->process, &self->used_ns);
     const int64_t elapsed_ns = self->read_ns - read_before_ns;
     const int64_t ran_ns = time_min(time_max(self->used_ns - used_before_ns, 0), elapsed_ns);
 
     self->ran_ns += ran_ns;
-    self->waited_ns += core_meter_read_process(&self->meter);
-    if (is_ready)
-        self->held_ns += elapsed_ns - ran_ns;
+    self->waited_ns += cpu_meter_read_process(&self->meter);
+    if (is_runnable)
+        self->runnable_ns += elapsed_ns - ran_ns;
 
     /* Threads that only wait for each other excuse nothing: one of them runs all the time. */
-    const int64_t excused_ns = time_max(self->waited_ns, self->held_ns);
-    return time_max(self->read_ns - self->from_ns - excused_ns, self->ran_ns);
+    const int64_t excluded_ns = time_max(self->waited_ns, self->runnable_ns);
+    return time_max(self->read_ns - self->start_ns - excluded_ns, self->ran_ns);
 }
 
-void own_time_close(struct own_time *self) {
-    core_meter_close(&self->meter);
-    *self = (struct own_time){ .process = NULL };
+void program_clock_close(struct program_clock *self) {
+    cpu_meter_close(&self->meter);
+    *self = (struct program_clock){ .process = NULL };
 }

@@ -7,22 +7,22 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/cpu_meter.h"
 
-struct own_time {
+struct program_clock {
     const struct process *process; /* borrowed; NULL: not open */
-    struct core_meter meter;
-    int64_t from_ns, read_ns; /* real time: of the opening, and of the last reading */
-    int64_t used_ns;          /* the program's CPU time at the last reading */
+    struct cpu_meter meter;
+    int64_t start_ns, read_ns; /* real time: of the opening, and of the last reading */
+    int64_t used_ns;           /* the program's CPU time at the last reading */
     /* Sums since the opening: */
-    int64_t ran_ns;    /* it was on some core */
-    int64_t waited_ns; /* its threads waited for one, as the kernel has summed it up */
-    int64_t held_ns;   /* it was found ready to run, and had not used the time */
+    int64_t ran_ns;      /* it was on some core */
+    int64_t waited_ns;   /* its threads waited for one, as the kernel has summed it up */
+    int64_t runnable_ns; /* it was found ready to run, and had not used the time */
 };
 
 /* Begins to count for a program that runs.  *self may be zeroed or open. */
-void own_time_restart(struct own_time *self, const struct process *process);
+void program_clock_restart(struct program_clock *self, const struct process *process);
 
 /* Returns the own time so far.  Call it several times a second.  Without /proc it is real time. */
-int64_t own_time_read_ns(struct own_time *self);
+int64_t program_clock_read_ns(struct program_clock *self);
 
 /* No-op if *self is zeroed. */
-void own_time_close(struct own_time *self);
+void program_clock_close(struct program_clock *self);

@@ -34,70 +34,71 @@
 #include "runtime/threads/pacer.h"
 #include "runtime/threads/sys.h"
 
-#define DEAF_NS (5 * NS_PER_S)       /* to read its stdin; Maelstrom's clients wait as long */
-#define CLOSED_NS NS_PER_S           /* to exit once stdin is closed */
-#define TICK_NS (100 * NS_PER_MS)    /* well below PACER_GAP_NS */
-#define SILENCE_NS (500 * NS_PER_MS) /* between two checks for silence */
+#define STDIN_TIMEOUT_NS (5 * NS_PER_S)    /* to read its stdin; Maelstrom's clients wait as long */
+#define EXIT_TIMEOUT_NS NS_PER_S           /* to exit once stdin is closed */
+#define TICK_NS (100 * NS_PER_MS)          /* well below PACER_GAP_NS */
+#define SILENCE_CHECK_NS (500 * NS_PER_MS) /* between two checks for silence */
 #define REFILL_NS (10 * NS_PER_MS)
-#define SETTLED_NS (200 * NS_PER_MS) /* after init_ok: by then it has asked for a wake, if ever */
+#define FIRST_WAKE_NS                                                                              \
+    (200 * NS_PER_MS)                /* after init_ok: by then it has asked for a wake, if ever */
 #define SPEED_NOTE_NS (2 * NS_PER_S) /* after this we note that speed does not affect it */
 
 enum {
     CREDIT = 64,           /* lines for each REFILL_NS */
     FLOOD_REFILLS = 100,   /* with all credit used */
     QUEUE_LAG_MAX = 16384, /* events not yet taken: then no credit is given */
-    LONG_CHUNKS_MAX = ANSWER_BYTES_MAX / PROGRAM_LINE_BYTES,
+    LONG_CHUNKS_MAX = RESPONSE_BYTES_MAX / PROGRAM_LINE_BYTES,
 };
 
 /* One life of a node's program. */
-struct live_node {
-    bool ready;          /* has answered `init` … */
-    int64_t ready_ns;    /* … at this real time */
-    int64_t deadline_ns; /* for that answer */
-    enum answer_end end; /* if it is not WHOLE, the program has failed and this life ends */
+struct realtime_node {
+    bool ready;                  /* has answered `init` … */
+    int64_t ready_ns;            /* … at this real time */
+    int64_t deadline_ns;         /* for that answer */
+    enum response_status status; /* if it is not WHOLE, the program has failed and this life ends */
     struct silence silence;
-    uint64_t consumed;   /* bytes of its stdin, at the last check */
-    struct answer early; /* lines from before time began … */
-    size_t early_at;     /* … and the next of them */
-    int lines;           /* of the answer that it owes */
-    int long_chunks;     /* of a line that is too long */
+    uint64_t consumed;           /* bytes of its stdin, at the last check */
+    struct response early_lines; /* lines from before time began … */
+    size_t early_at;             /* … and the next of them */
+    int lines;                   /* of the answer that it owes */
+    int long_chunks;             /* of a line that is too long */
     int credit;
     int flooded; /* refills that found no credit left, less those that did */
 };
 
-struct live {
+struct realtime {
     struct cluster base;
     struct host host;
     struct node_kind kind;
     bool started; /* all are ready or have failed, and their lives have begun */
     bool speed_noted;
     int64_t refilled_ns, checked_ns;
-    struct live_node node[NODES_MAX];
+    struct realtime_node node[NODES_MAX];
 };
 
 /* Returns the engine that contains this ring. */
-static struct live *live_of(struct ring *ring) {
-    return (struct live *)((char *)ring - offsetof(struct live, host.sim.ring));
+static struct realtime *realtime_of(struct network *network) {
+    return (struct realtime *)((char *)network - offsetof(struct realtime, host.sim.network));
 }
 
-static bool has_failed(const struct live_node *node) {
-    return node->end != ANSWER_WHOLE;
+static bool has_failed(const struct realtime_node *node) {
+    return node->status != RESPONSE_COMPLETE;
 }
 
 /* ---- programs with their own clocks ------------------------------------------------- */
 
 /* Does a node keep its own time?  It does if it has not asked for a wake although it was ready
- * SETTLED_NS before now_ns. */
-static bool has_own_clock(const struct live *self, uint8_t id, int64_t now_ns) {
-    const struct live_node *node = &self->node[id];
-    return self->base.ring->node[id].alive && !self->host.node[id].wakes && node->ready &&
-           now_ns - node->ready_ns > SETTLED_NS;
+ * FIRST_WAKE_NS before now_ns. */
+static bool has_own_clock(const struct realtime *self, uint8_t id, int64_t now_ns) {
+    const struct realtime_node *node = &self->node[id];
+    return self->base.network->node[id].alive && !self->host.node[id].uses_wake && node->ready &&
+           now_ns - node->ready_ns > FIRST_WAKE_NS;
 }
 
 /* Returns those of the nodes in `among` that keep their own time. */
-static struct node_set own_clocks(struct ring *ring, struct node_set among) {
-    for (uint8_t id = 0; id < ring->config.nodes; id++) {
-        if (!has_own_clock(live_of(ring), id, sys_now_ns()))
+static struct node_set own_clocks(struct network *network, struct node_set among) {
+    for (uint8_t id = 0; id < network->config.nodes; id++) {
+        if (!has_own_clock(realtime_of(network), id, sys_now_ns()))
             among = set_without(among, id);
     }
     return among;
@@ -105,12 +106,13 @@ static struct node_set own_clocks(struct ring *ring, struct node_set among) {
 
 /* Stops the processes that must not run now, and lets the others go on.  Paused nodes are
  * stopped, and during a pause so are those that keep their own time. */
-static void freeze(struct ring *ring) {
-    struct live *self = live_of(ring);
-    const bool paused = self->base.begun && self->base.pacer.paused;
-    for (uint8_t id = 0; id < ring->config.nodes; id++) {
-        process_freeze(&self->host.node[id].process,
-                       ring->node[id].paused || (paused && has_own_clock(self, id, sys_now_ns())));
+static void update_stopped(struct network *network) {
+    struct realtime *self = realtime_of(network);
+    const bool paused = self->base.has_started && self->base.pacer.paused;
+    for (uint8_t id = 0; id < network->config.nodes; id++) {
+        process_set_stopped(&self->host.node[id].process,
+                            network->node[id].paused ||
+                                (paused && has_own_clock(self, id, sys_now_ns())));
     }
 }
 
@@ -118,37 +120,38 @@ static void freeze(struct ring *ring) {
 
 /* May a node's next line be taken now?  Its lines wait while it is paused, while its disk
  * writes, and when its credit is used up. */
-static bool may_speak(const struct live *self, uint8_t id) {
-    const struct ring *ring = self->base.ring;
-    return ring_runs(ring, id) && !ring->node[id].writes && self->node[id].credit > 0;
+static bool may_read(const struct realtime *self, uint8_t id) {
+    const struct network *network = self->base.network;
+    return network_is_running(network, id) && !network->node[id].is_waiting_for_disk &&
+           self->node[id].credit > 0;
 }
 
 /* Marks a program as failed if it has not answered `init` by its deadline.  The wait begins anew
  * while we keep it stopped.  At the start, the user is told if it takes longer than
- * ANSWER_STEP_NS. */
-static void check_init(struct live *self, uint8_t id, int64_t now_ns) {
-    struct live_node *node = &self->node[id];
+ * RESPONSE_TIMEOUT_NS. */
+static void check_init(struct realtime *self, uint8_t id, int64_t now_ns) {
+    struct realtime_node *node = &self->node[id];
     /* Before the start no node is alive yet, but all owe their answer. */
-    if (self->started && !self->base.ring->node[id].alive)
+    if (self->started && !self->base.network->node[id].alive)
         return;
     if (has_failed(node) || node->ready)
         return;
-    if (self->host.node[id].process.frozen)
-        node->deadline_ns = now_ns + ANSWER_INIT_NS;
-    /* The deadline was set ANSWER_INIT_NS ahead, so this tests that ANSWER_STEP_NS have passed
-     * without a line. */
-    if (!self->started && node->early.count == 0 &&
-        node->deadline_ns - now_ns <= ANSWER_INIT_NS - ANSWER_STEP_NS)
-        answer_note_slow_init(self->host.launcher);
+    if (self->host.node[id].process.is_stopped)
+        node->deadline_ns = now_ns + RESPONSE_INIT_TIMEOUT_NS;
+    /* The deadline was set RESPONSE_INIT_TIMEOUT_NS ahead, so this tests that RESPONSE_TIMEOUT_NS
+     * have passed without a line. */
+    if (!self->started && node->early_lines.count == 0 &&
+        node->deadline_ns - now_ns <= RESPONSE_INIT_TIMEOUT_NS - RESPONSE_TIMEOUT_NS)
+        response_notify_slow_init(self->host.launcher);
     if (now_ns >= node->deadline_ns)
-        node->end = ANSWER_UNREADY;
+        node->status = RESPONSE_NO_INIT_OK;
 }
 
 /* Marks a program as failed if it is silent for too long.  One that asks for wakes owes a
  * `state` for each line, as in virtual time.  Others, perhaps written for Maelstrom, must at
  * least read their stdin.  Silence does not count while we hold the program up. */
-static void check_silence(struct live *self, uint8_t id) {
-    struct live_node *node = &self->node[id];
+static void check_silence(struct realtime *self, uint8_t id) {
+    struct realtime_node *node = &self->node[id];
     const struct host_node *program = &self->host.node[id];
     const uint64_t before = node->consumed;
     int unread = 0;
@@ -156,64 +159,65 @@ static void check_silence(struct live *self, uint8_t id) {
     if (program->process.in < 0 || ioctl(program->process.in, FIONREAD, &unread) != 0)
         unread = 0;
 
-    node->consumed = program->process.written - (uint64_t)unread;
+    node->consumed = program->process.written_bytes - (uint64_t)unread;
     /* It owes a `state` if it asks for wakes, or if it has closed its stdout and so can never
      * answer.  Any other is in debt only if input waits and it has read none since the last
      * check. */
-    const bool owes = program->wakes || program->process.out < 0
-                          ? program->unanswered
-                          : unread > 0 && node->consumed == before;
+    const bool is_overdue = program->uses_wake || program->process.out < 0
+                                ? program->is_response_due
+                                : unread > 0 && node->consumed == before;
 
     struct pollfd fd = { .fd = program->process.out, .events = POLLIN };
     (void)sys_poll(&fd, 1, 0); /* it may have written what we have not read yet */
-    if (!owes || !node->ready || has_failed(node) || program->process.frozen ||
-        !may_speak(self, id) || (fd.revents & POLLIN) != 0) {
+    if (!is_overdue || !node->ready || has_failed(node) || program->process.is_stopped ||
+        !may_read(self, id) || (fd.revents & POLLIN) != 0) {
         node->silence.from_ns = 0;
     } else if (node->silence.from_ns == 0) {
         node->silence = (struct silence){ .from_ns = sys_real_ns() };
     } else if (silence_is_too_long(&node->silence, &program->process,
-                                   program->wakes ? ANSWER_STEP_NS : DEAF_NS)) {
-        node->end = program->wakes ? ANSWER_SILENT : ANSWER_DEAF;
+                                   program->uses_wake ? RESPONSE_TIMEOUT_NS : STDIN_TIMEOUT_NS)) {
+        node->status = program->uses_wake ? RESPONSE_TIMED_OUT : RESPONSE_STDIN_UNREAD;
     }
 }
 
 /* Returns whether a program that has failed or ended never started, and if so ends the run.  No
  * `state` need end its first answer, so that lasts until it gets or writes another line. */
-static bool ends_unstarted(struct live *self, uint8_t id) {
-    const struct live_node *node = &self->node[id];
+static bool check_failed_start(struct realtime *self, uint8_t id) {
+    const struct realtime_node *node = &self->node[id];
     const struct host_node *program = &self->host.node[id];
     struct cluster *base = &self->base;
-    if (base->ring->node[id].lives > 1 || program->has_reported || program->owes > 1 ||
-        program->lines > (uint32_t)node->early.count)
+    if (base->network->node[id].incarnations > 1 || program->has_reported ||
+        program->pending_responses > 1 || program->lines > (uint32_t)node->early_lines.count)
         return false;
 
-    const enum answer_end end = program->process.pid == 0 ? ANSWER_ENDED : node->end;
+    const enum response_status end = program->process.pid == 0 ? RESPONSE_EXITED : node->status;
     if (base->failure == ERR_NONE)
-        base->failure = first_answer_check(&self->host.header, &program->process, &node->early, end,
-                                           &base->failure_info);
+        base->failure = startup_check_response(&self->host.header, &program->process,
+                                               &node->early_lines, end, &base->failure_info);
 
     base->broken |= base->failure != ERR_NONE;
     return base->failure != ERR_NONE;
 }
 
 /* Ends a node's life, and reports why if its program has failed or ended by itself. */
-static void finish(struct live *self, uint8_t id) {
-    const enum answer_end end = self->node[id].end;
-    const int64_t answer_ns = end == ANSWER_UNREADY ? ANSWER_INIT_NS : ANSWER_STEP_NS;
-    const int64_t timeout_ns = end == ANSWER_DEAF ? DEAF_NS : answer_ns;
+static void end_incarnation(struct realtime *self, uint8_t id) {
+    const enum response_status end = self->node[id].status;
+    const int64_t response_ns =
+        end == RESPONSE_NO_INIT_OK ? RESPONSE_INIT_TIMEOUT_NS : RESPONSE_TIMEOUT_NS;
+    const int64_t timeout_ns = end == RESPONSE_STDIN_UNREAD ? STDIN_TIMEOUT_NS : response_ns;
     struct host *host = &self->host;
-    if ((end == ANSWER_WHOLE || end == ANSWER_ENDED) && host->node[id].process.pid == 0) {
-        host_ended(host, id, NULL);
+    if ((end == RESPONSE_COMPLETE || end == RESPONSE_EXITED) && host->node[id].process.pid == 0) {
+        host_handle_exit(host, id, NULL);
         return;
     }
 
-    if (end == ANSWER_UNREADY || end == ANSWER_SILENT || end == ANSWER_DEAF)
-        host_missed_limit(host, timeout_ns * self->base.pacer.permille / NS_PER_MS);
+    if (end == RESPONSE_NO_INIT_OK || end == RESPONSE_TIMED_OUT || end == RESPONSE_STDIN_UNREAD)
+        host_set_missed_timeout(host, timeout_ns * self->base.pacer.permille / NS_PER_MS);
 
     /* Without memory we may have lost its answer. */
-    if (end != ANSWER_WHOLE && !host->no_memory)
-        host_report_answer(host, id, end, timeout_ns);
-    host_missed_limit(host, 0);
+    if (end != RESPONSE_COMPLETE && !host->no_memory)
+        host_report_response(host, id, end, timeout_ns);
+    host_set_missed_timeout(host, 0);
     host_kill(host, id);
 }
 
@@ -221,39 +225,39 @@ static void finish(struct live *self, uint8_t id) {
 
 /* Before time begins, reads a program's lines up to `init_ok` and keeps them for later.  The
  * rest can wait in its pipe. */
-static void read_early(struct live *self, uint8_t id) {
-    struct live_node *node = &self->node[id];
+static void read_early(struct realtime *self, uint8_t id) {
+    struct realtime_node *node = &self->node[id];
     for (int i = 0; i < CREDIT && !node->ready && !has_failed(node); i++) {
         struct parsed_line parsed;
         const char *line;
         size_t length;
 
         switch (process_read_line(&self->host.node[id].process, &line, &length)) {
-        case PROCESS_NOTHING:
+        case PROCESS_NO_DATA:
             return;
-        case PROCESS_ENDED:
-            node->end = ANSWER_ENDED;
+        case PROCESS_EXITED:
+            node->status = RESPONSE_EXITED;
             return;
-        case PROCESS_LONG:
+        case PROCESS_LINE_TOO_LONG:
             /* A chunk of an overlong line was thrown away; an endless one has to fail some time. */
             if (++node->long_chunks == LONG_CHUNKS_MAX)
-                node->end = ANSWER_TOO_LONG;
+                node->status = RESPONSE_TOO_LONG;
             break;
         case PROCESS_LINE:
             /* Mistakes are reported when read_one() handles the line. */
             (void)program_parse(&self->host.header, line, length, &parsed, NULL);
             node->ready = parsed.kind == PARSED_READY;
-            const enum answer_end end = answer_add(&node->early, line, length);
-            if (end == ANSWER_TOO_LONG)
-                node->end = end;
-            self->host.no_memory |= end == ANSWER_NO_MEMORY;
+            const enum response_status end = response_add_line(&node->early_lines, line, length);
+            if (end == RESPONSE_TOO_LONG)
+                node->status = end;
+            self->host.no_memory |= end == RESPONSE_NO_MEMORY;
             break;
         }
     }
 }
 
 /* Has every program answered `init`, or failed? */
-static bool all_ready(const struct live *self) {
+static bool all_ready(const struct realtime *self) {
     for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
         if (!self->node[id].ready && !has_failed(&self->node[id]))
             return false;
@@ -263,54 +267,54 @@ static bool all_ready(const struct live *self) {
 
 /* Handles a node's next line (first those kept from before time began), or the end of its
  * program.  Returns false if there is nothing to handle now. */
-static bool read_one(struct live *self, uint8_t id) {
-    struct live_node *node = &self->node[id];
+static bool read_one(struct realtime *self, uint8_t id) {
+    struct realtime_node *node = &self->node[id];
     struct host_node *program = &self->host.node[id];
-    enum process_read got = PROCESS_LINE;
+    enum process_read_result result = PROCESS_LINE;
     const char *line;
     size_t length;
-    if (!may_speak(self, id))
+    if (!may_read(self, id))
         return false;
     /* A program that has failed is treated as ended, once its early lines are handled. */
-    if (!answer_next(&node->early, &node->early_at, &line, &length))
-        got =
-            has_failed(node) ? PROCESS_ENDED : process_read_line(&program->process, &line, &length);
+    if (!response_next_line(&node->early_lines, &node->early_at, &line, &length))
+        result = has_failed(node) ? PROCESS_EXITED
+                                  : process_read_line(&program->process, &line, &length);
 
-    switch (got) {
-    case PROCESS_NOTHING:
+    switch (result) {
+    case PROCESS_NO_DATA:
         return false;
-    case PROCESS_ENDED:
-        if (ends_unstarted(self, id))
+    case PROCESS_EXITED:
+        if (check_failed_start(self, id))
             return false;
-        finish(self, id);
+        end_incarnation(self, id);
         break;
-    case PROCESS_LONG:
+    case PROCESS_LINE_TOO_LONG:
         /* A chunk is as much work as many lines. */
         node->credit = 0;
-        host_report_answer(&self->host, id, ANSWER_LACKS, 0);
+        host_report_response(&self->host, id, RESPONSE_LINE_DROPPED, 0);
         /* `skips` says that the overlong line has not ended yet. */
-        node->long_chunks = program->process.skips ? node->long_chunks + 1 : 0;
+        node->long_chunks = program->process.is_skipping_line ? node->long_chunks + 1 : 0;
         if (node->long_chunks == LONG_CHUNKS_MAX)
-            node->end = ANSWER_TOO_LONG;
+            node->status = RESPONSE_TOO_LONG;
         break;
     case PROCESS_LINE:
         node->credit--;
         node->silence.from_ns = 0;
-        /* Its lease counts from asked_local_us.  With its own clock it may speak unasked, so
+        /* Its lease counts from request_local_us.  With its own clock it may speak unasked, so
          * that is now. */
-        if (!program->wakes)
-            program->asked_local_us = ring_local_us(self->base.ring, id);
+        if (!program->uses_wake)
+            program->request_local_us = network_local_us(self->base.network, id);
         if (host_handle_line(&self->host, id, line, length) == PARSED_READY && !node->ready) {
             node->ready = true;
             node->ready_ns = sys_now_ns();
         }
         /* Only a program that asks for wakes must end its answers, so only its lines are
          * counted. */
-        node->lines = program->unanswered && program->wakes ? node->lines + 1 : 0;
+        node->lines = program->is_response_due && program->uses_wake ? node->lines + 1 : 0;
         if (node->lines > PROGRAM_LINES_MAX)
-            node->end = ANSWER_TOO_LONG;
-        if (program->dies_midway)
-            finish(self, id);
+            node->status = RESPONSE_TOO_LONG;
+        if (program->dies_mid_response)
+            end_incarnation(self, id);
         break;
     }
 
@@ -318,7 +322,7 @@ static bool read_one(struct live *self, uint8_t id) {
 }
 
 /* Takes a line from each node in turn, until none has both a line and credit. */
-static void read_all(struct live *self) {
+static void read_all(struct realtime *self) {
     for (bool any = true; any;) {
         any = false;
         for (uint8_t id = 0; id < self->host.header.elect.nodes; id++)
@@ -328,8 +332,8 @@ static void read_all(struct live *self) {
 
 /* Renews a node's credit of lines, and reports a program that keeps using all of it.  This is
  * also when its exit is noticed and its log is trimmed. */
-static void refill(struct live *self, uint8_t id) {
-    struct live_node *node = &self->node[id];
+static void refill(struct realtime *self, uint8_t id) {
+    struct realtime_node *node = &self->node[id];
     process_reap(&self->host.node[id].process);
     process_trim_log(&self->host.node[id].process);
     if (node->credit == 0)
@@ -338,26 +342,26 @@ static void refill(struct live *self, uint8_t id) {
         node->flooded--;
 
     node->credit = CREDIT;
-    if (node->flooded >= FLOOD_REFILLS && ring_runs(self->base.ring, id))
-        host_report_mistake(&self->host, id, MISTAKE_FLOOD,
-                            " writes without a pause: its output is throttled");
+    if (node->flooded >= FLOOD_REFILLS && network_is_running(self->base.network, id))
+        host_report_protocol_error(&self->host, id, PROTOCOL_ERROR_FLOOD,
+                                   " writes without a pause: its output is throttled");
 }
 
 /* Tells the task which pipes to watch.  Returns how long it may wait for them, in real
  * nanoseconds: until the next timer or message is due, but at most TICK_NS. */
-static int64_t plan_wait(struct live *self, struct task *task) {
+static int64_t plan_wait(struct realtime *self, struct task *task) {
     const struct pacer *pacer = &self->base.pacer;
     const int64_t next_us = time_min(sim_next_us(&self->host.sim), pacer->limit_us);
     /* The result is -1 if cluster time will not get there by itself, as in a pause. */
     int64_t wait_ns = pacer_wait_ns(pacer, next_us, pacer->read_ns);
-    if (self->base.begun && next_us <= self->base.ring->now_us)
+    if (self->base.has_started && next_us <= self->base.network->now_us)
         wait_ns = 0;
     if (wait_ns < 0 || wait_ns > TICK_NS)
         wait_ns = TICK_NS;
 
     for (uint8_t id = 0; id < self->host.header.elect.nodes; id++) {
         struct process *process = &self->host.node[id].process;
-        if (self->started ? may_speak(self, id) : !self->node[id].ready)
+        if (self->started ? may_read(self, id) : !self->node[id].ready)
             task_watch(task, process->out, POLLIN);
         if (!process_flush(process))
             task_watch(task, process->in, POLLOUT);
@@ -374,22 +378,22 @@ static int64_t plan_wait(struct live *self, struct task *task) {
 /* Does one round of the housekeeper: renews credit and checks timeouts when that is due,
  * delivers messages and wakes, and reads the programs' lines.  Returns how long to wait for the
  * next round, in nanoseconds. */
-static int64_t work(struct task *task) {
-    struct live *self = (struct live *)task->cluster;
+static int64_t housekeeping_step(struct task *task) {
+    struct realtime *self = (struct realtime *)task->cluster;
     struct cluster *base = &self->base;
     const int64_t now_ns = base->pacer.read_ns;
     /* There is no new credit during a pause, or while the reader of the cluster's events lags. */
     const bool refills = now_ns - self->refilled_ns >= REFILL_NS &&
-                         !(base->begun && base->pacer.paused) &&
+                         !(base->has_started && base->pacer.paused) &&
                          buffer_bytes(&base->queue) <= QUEUE_LAG_MAX * sizeof(struct event);
-    const bool checks = self->started && now_ns - self->checked_ns >= SILENCE_NS;
-    struct node_set own = SET_EMPTY;
+    const bool checks = self->started && now_ns - self->checked_ns >= SILENCE_CHECK_NS;
+    struct node_set own_clock_nodes = SET_EMPTY;
     if (refills)
         self->refilled_ns = now_ns;
     if (checks)
         self->checked_ns = now_ns;
 
-    for (uint8_t id = 0; id < base->ring->config.nodes; id++) {
+    for (uint8_t id = 0; id < base->network->config.nodes; id++) {
         if (refills)
             refill(self, id);
         if (!self->started)
@@ -398,50 +402,52 @@ static int64_t work(struct task *task) {
         check_init(self, id, now_ns);
         if (checks)
             check_silence(self, id);
-        /* With the earlier time, `own` gets only those that have been so for SPEED_NOTE_NS. */
+        /* With the earlier time, `own_clock_nodes` gets only those that have been so for
+         * SPEED_NOTE_NS. */
         if (has_own_clock(self, id, now_ns - SPEED_NOTE_NS))
-            own = set_with(own, id);
+            own_clock_nodes = set_with(own_clock_nodes, id);
     }
 
     /* Deliver what is due, but queue only so many events in one hold of the lock. */
-    while (base->begun && base->step_events < CLUSTER_STEP_EVENTS &&
-           sim_step(&self->host.sim, base->ring->now_us, &base->sink))
+    while (base->has_started && base->step_events < CLUSTER_STEP_EVENTS &&
+           sim_step(&self->host.sim, base->network->now_us, &base->sink))
         continue;
     /* Before the start, the bell wakes the cluster's owner, which then calls begin(). */
     if (self->started)
         read_all(self);
     else if (all_ready(self))
-        cluster_ring_bell(base);
+        cluster_wake_owner(base);
 
     /* The user has changed the speed, which programs with their own clocks do not notice. */
-    if (base->begun && base->pacer.permille != 1000 && !self->speed_noted) {
+    if (base->has_started && base->pacer.permille != 1000 && !self->speed_noted) {
         /* The note goes into the trace once, and not for an empty set. */
-        self->speed_noted = !set_is_empty(own);
-        cluster_note_own_clocks(base, "speed", own);
+        self->speed_noted = !set_is_empty(own_clock_nodes);
+        cluster_note_own_clocks(base, "speed", own_clock_nodes);
     }
 
-    freeze(base->ring);
+    update_stopped(base->network);
     return plan_wait(self, task);
 }
 
 /* ---- lives -------------------------------------------------------------------------- */
 
 /* Forgets a node's last life, and gives its program `init`. */
-static enum err init_program(struct live *self, uint8_t id, struct err_info *info) {
-    answer_free(&self->node[id].early);
-    self->node[id] = (struct live_node){ .deadline_ns = sys_now_ns() + ANSWER_INIT_NS };
+static enum err init_program(struct realtime *self, uint8_t id, struct err_info *info) {
+    response_free(&self->node[id].early_lines);
+    self->node[id] =
+        (struct realtime_node){ .deadline_ns = sys_now_ns() + RESPONSE_INIT_TIMEOUT_NS };
     return host_init_node(&self->host, id, info);
 }
 
 /* Begins all lives at time 0 if all programs are ready; the lines written so far then count.
  * Returns false if the caller has to wait and try again. */
-static bool begin(struct ring *ring) {
-    struct live *self = live_of(ring);
+static bool begin(struct network *network) {
+    struct realtime *self = realtime_of(network);
     if (!cluster_begin_step(&self->base))
-        return true; /* cluster_take() reports why */
+        return true; /* cluster_next_event() reports why */
 
-    for (uint8_t id = 0; id < ring->config.nodes; id++) {
-        if (has_failed(&self->node[id]) && ends_unstarted(self, id)) {
+    for (uint8_t id = 0; id < network->config.nodes; id++) {
+        if (has_failed(&self->node[id]) && check_failed_start(self, id)) {
             cluster_end_step(&self->base);
             return true;
         }
@@ -449,9 +455,9 @@ static bool begin(struct ring *ring) {
 
     self->started = all_ready(self);
 
-    for (uint8_t id = 0; id < ring->config.nodes && self->started; id++) {
+    for (uint8_t id = 0; id < network->config.nodes && self->started; id++) {
         self->node[id].ready_ns = sys_now_ns();
-        ring_start(ring, id);
+        network_start(network, id);
     }
 
     if (self->started)
@@ -462,7 +468,7 @@ static bool begin(struct ring *ring) {
 
 /* Kills these nodes.  Their processes are taken out of the host, so that we can wait for them to
  * end without holding the lock. */
-static void kill_nodes(struct live *self, struct node_set who) {
+static void kill_nodes(struct realtime *self, struct node_set nodes) {
     /* A process without a launcher has never started, and process_close() ignores it. */
     struct process killed[NODES_MAX] = { { .launcher = NULL } };
     if (!cluster_begin_step(&self->base))
@@ -470,10 +476,10 @@ static void kill_nodes(struct live *self, struct node_set who) {
 
     for (uint8_t id = 0; id < NODES_MAX; id++) {
         struct process *process = &self->host.node[id].process;
-        if (!set_has(who, id) || !self->base.ring->node[id].alive)
+        if (!set_has(nodes, id) || !self->base.network->node[id].alive)
             continue;
 
-        host_end_life(&self->host, id);
+        host_end_incarnation(&self->host, id);
         /* The negative pid stands for the program's whole process group. */
         if (process->pid != 0)
             (void)kill(-process->pid, SIGKILL);
@@ -491,53 +497,54 @@ static void kill_nodes(struct live *self, struct node_set who) {
 
 /* Starts a dead node again.  Starting a process is slow, so that is done without the lock, in a
  * copy.  An error is left in ring->err. */
-static void revive(struct live *self, uint8_t id) {
-    struct ring *ring = self->base.ring;
+static void revive(struct realtime *self, uint8_t id) {
+    struct network *network = self->base.network;
     if (!cluster_begin_step(&self->base))
         return;
 
-    const bool alive = ring->node[id].alive;
+    const bool alive = network->node[id].alive;
     struct process process = self->host.node[id].process;
     cluster_end_step(&self->base);
     if (alive)
         return;
 
-    ring->err = host_prepare_disk(&self->host, id, &ring->info);
-    if (ring->err == ERR_NONE)
-        ring->err = process_start(&process, self->host.launcher, self->host.command, &ring->info);
-    if (ring->err != ERR_NONE || !cluster_begin_step(&self->base)) {
+    network->err = host_prepare_disk(&self->host, id, &network->info);
+    if (network->err == ERR_NONE)
+        network->err =
+            process_start(&process, self->host.launcher, self->host.command, &network->info);
+    if (network->err != ERR_NONE || !cluster_begin_step(&self->base)) {
         process_kill(&process);
         return;
     }
 
     self->host.node[id].process = process;
-    ring->err = init_program(self, id, &ring->info);
-    ring_start(ring, id);
+    network->err = init_program(self, id, &network->info);
+    network_start(network, id);
     cluster_end_step(&self->base);
 }
 
 /* Carries out a command that kills or revives nodes.  A kill in the middle of an answer is left
  * to read_one(). */
-static void change_lives(struct ring *ring, const struct command *command) {
-    if (command_kills(command->kind) && !command->mid_answer)
-        kill_nodes(live_of(ring), command->who);
-    for (uint8_t id = 0; id < ring->config.nodes && ring->err == ERR_NONE; id++) {
-        if (command->kind == COMMAND_REVIVE && set_has(command->who, id))
-            revive(live_of(ring), id);
+static void kill_or_revive(struct network *network, const struct command *command) {
+    if (command_kills(command->kind) && !command->mid_response)
+        kill_nodes(realtime_of(network), command->nodes);
+    for (uint8_t id = 0; id < network->config.nodes && network->err == ERR_NONE; id++) {
+        if (command->kind == COMMAND_REVIVE && set_has(command->nodes, id))
+            revive(realtime_of(network), id);
     }
 }
 
 /* Ends all programs, and frees what the engine owns. */
-static void close_programs(struct ring *ring) {
-    struct live *self = live_of(ring);
-    host_close(&self->host, CLOSED_NS);
+static void close_programs(struct network *network) {
+    struct realtime *self = realtime_of(network);
+    host_close(&self->host, EXIT_TIMEOUT_NS);
     for (uint8_t id = 0; id < NODES_MAX; id++)
-        answer_free(&self->node[id].early);
+        response_free(&self->node[id].early_lines);
 }
 
-enum err live_open(const struct trace_header *header, const char *command,
-                   struct launcher *launcher, struct cluster **out, struct err_info *info) {
-    struct live *self = calloc(1, sizeof *self);
+enum err realtime_open(const struct trace_header *header, const char *command,
+                       struct launcher *launcher, struct cluster **out, struct err_info *info) {
+    struct realtime *self = calloc(1, sizeof *self);
     *out = NULL;
     if (self == NULL)
         return cluster_no_memory(info);
@@ -546,18 +553,18 @@ enum err live_open(const struct trace_header *header, const char *command,
     /* The ring calls these through its `kind`; the other callbacks stay those of host.c. */
     self->kind = program_nodes;
     self->kind.begin = begin;
-    self->kind.change_lives = change_lives;
-    self->kind.freeze = freeze;
-    self->kind.own_clocks = own_clocks;
+    self->kind.kill_or_revive = kill_or_revive;
+    self->kind.sync_pause_state = update_stopped;
+    self->kind.independent_clocks = own_clocks;
     self->kind.close = close_programs;
-    self->host.sim.ring.kind = &self->kind;
+    self->host.sim.network.kind = &self->kind;
 
     /* cluster_close() undoes any part of this: it calls close_programs() and frees *self. */
-    enum err err = cluster_init(&self->base, &self->host.sim.ring, info);
+    enum err err = cluster_init(&self->base, &self->host.sim.network, info);
     for (uint8_t id = 0; id < header->elect.nodes && err == ERR_NONE; id++)
         err = init_program(self, id, info);
     if (err == ERR_NONE)
-        err = task_start(&self->base.housekeeper, work, "the programs", info);
+        err = task_start(&self->base.housekeeper, housekeeping_step, "the programs", info);
     if (err == ERR_NONE)
         *out = &self->base;
     else

@@ -8,5 +8,5 @@
 
 /* Starts the programs side by side; cluster time stays at 0 until all are ready.  Borrows the
  * launcher.  On failure nothing is left open and *out is NULL. */
-enum err live_open(const struct trace_header *header, const char *command,
-                   struct launcher *launcher, struct cluster **out, struct err_info *info);
+enum err realtime_open(const struct trace_header *header, const char *command,
+                       struct launcher *launcher, struct cluster **out, struct err_info *info);

@@ -25,11 +25,11 @@ static atomic_size_t list_length;
 static bool append(const struct text *secret) {
     const size_t length = list_length;
     for (const char *at = list; *at != '\0'; at += strcspn(at, "\n") + 1) {
-        if (text_starts(at, secret->data) && at[secret->length] == '\n')
+        if (text_starts_with(at, secret->data) && at[secret->length] == '\n')
             return true;
     }
 
-    if (secret->cut || length + secret->length + 1 >= sizeof list)
+    if (secret->truncated || length + secret->length + 1 >= sizeof list)
         return false;
 
     memcpy(list + length, secret->data, secret->length);
@@ -38,7 +38,7 @@ static bool append(const struct text *secret) {
     return true;
 }
 
-bool redact_learn(const char *secret) {
+bool redact_register(const char *secret) {
     struct text plain = text_local(REDACT_LIST_BYTES), in_url = text_local(REDACT_LIST_BYTES),
                 in_json = text_local(REDACT_LIST_BYTES);
     text_add(&plain, secret);
@@ -62,7 +62,7 @@ const char *redact_list(void) {
 }
 
 void redact_inherit(const char *inherited) {
-    struct text all = text_in(list, sizeof list);
+    struct text all = text_init(list, sizeof list);
     text_add(&all, inherited);
     list_length = all.length;
 }
@@ -84,13 +84,14 @@ static bool is_ordinary(const char *secret, size_t length) {
            (length <= WORD_BYTES && (letters == length || digits == length));
 }
 
-static bool follows_label(struct byte_range text, const char *place) {
+static bool follows_label(struct byte_range text, const char *position) {
     static const char *const labels[] = { "pass", "auth", "secret", "token" };
-    for (const char *at = place; at > text.begin && at[-1] != '\n' && place - at < LABEL_BYTES;) {
+    for (const char *at = position;
+         at > text.begin && at[-1] != '\n' && position - at < LABEL_BYTES;) {
         at--;
         for (size_t i = 0; i < COUNT_OF(labels); i++) {
             const size_t length = strlen(labels[i]);
-            if (length <= (size_t)(place - at) && strncasecmp(at, labels[i], length) == 0)
+            if (length <= (size_t)(position - at) && strncasecmp(at, labels[i], length) == 0)
                 return true;
         }
     }
@@ -99,24 +100,24 @@ static bool follows_label(struct byte_range text, const char *place) {
 }
 
 /* The bytes of a secret stand at this place.  Can they mean that secret? */
-static bool is_meant(struct byte_range text, const char *place, size_t length) {
-    const int before = place > text.begin ? (unsigned char)place[-1] : ' ';
-    const int after = place + length < text.end ? (unsigned char)place[length] : ' ';
-    if (!is_ordinary(place, length))
+static bool is_secret_in_context(struct byte_range text, const char *position, size_t length) {
+    const int before = position > text.begin ? (unsigned char)position[-1] : ' ';
+    const int after = position + length < text.end ? (unsigned char)position[length] : ' ';
+    if (!is_ordinary(position, length))
         return true;
     if (isalnum(before) || isalnum(after))
         return false;
 
-    return length > TINY_BYTES || after == '@' || follows_label(text, place);
+    return length > TINY_BYTES || after == '@' || follows_label(text, position);
 }
 
 /* Returns the length of the longest secret that begins at this place, or 0. */
-static size_t secret_at(struct byte_range text, const char *place) {
+static size_t secret_at(struct byte_range text, const char *position) {
     size_t longest = 0, length;
     for (const char *at = list, *end = list + list_length; at < end;) {
         const char *secret = text_next_line(&at, end, &length);
-        if (length > longest && length <= (size_t)(text.end - place) &&
-            memcmp(place, secret, length) == 0 && is_meant(text, place, length))
+        if (length > longest && length <= (size_t)(text.end - position) &&
+            memcmp(position, secret, length) == 0 && is_secret_in_context(text, position, length))
             longest = length;
     }
 
@@ -124,13 +125,13 @@ static size_t secret_at(struct byte_range text, const char *place) {
 }
 
 /* Puts the stars into copy[0, count), which is the beginning of the text or a copy of that. */
-static void hide(struct byte_range text, char *copy, size_t count) {
-    size_t hidden_until = 0;
+static void mask(struct byte_range text, char *copy, size_t count) {
+    size_t masked_until = 0;
     for (size_t i = 0; i < count; i++) {
         const size_t end = i + secret_at(text, text.begin + i);
-        if (end > hidden_until)
-            hidden_until = end;
-        if (i < hidden_until)
+        if (end > masked_until)
+            masked_until = end;
+        if (i < masked_until)
             copy[i] = '*';
     }
 }
@@ -141,7 +142,7 @@ void redact_add(struct text *out, const char *bytes, size_t length) {
     const size_t before = out->length;
     text_add_n(out, bytes, length);
     if (out->length > before && list_length > 0)
-        hide((struct byte_range){ bytes, bytes + length }, out->data + before,
+        mask((struct byte_range){ bytes, bytes + length }, out->data + before,
              out->length - before);
 }
 
@@ -160,7 +161,7 @@ ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset) {
     if (count > bytes)
         count = bytes;
     if (count > 0) {
-        hide((struct byte_range){ wider, wider + got }, wider, before + count);
+        mask((struct byte_range){ wider, wider + got }, wider, before + count);
         memcpy(out, wider + before, count);
     }
 
@@ -170,5 +171,5 @@ ssize_t redact_pread(int fd, char *out, size_t bytes, int64_t offset) {
 
 void redact_in_place(char *bytes, size_t length) {
     if (list_length > 0)
-        hide((struct byte_range){ bytes, bytes + length }, bytes, length);
+        mask((struct byte_range){ bytes, bytes + length }, bytes, length);
 }

@@ -19,30 +19,32 @@
 #include "runtime/threads/sys.h"
 #include "runtime/threads/waiting.h"
 
-#define LOOK_NS (100 * NS_PER_MS) /* between two looks at its own time and its stderr */
-#define ENDING_NS (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
+#define POLL_INTERVAL_NS (100 * NS_PER_MS) /* between two looks at its own time and its stderr */
+#define EXIT_POLL_INTERVAL_NS                                                                      \
+    (2 * NS_PER_MS) /* the same for its exit, once it has closed its stdout */
 enum { BUSY_FACTOR = 6 };
 
-enum answer_end answer_add(struct answer *self, const char *line, size_t length) {
-    if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > ANSWER_BYTES_MAX)
-        return ANSWER_TOO_LONG;
+enum response_status response_add_line(struct response *self, const char *line, size_t length) {
+    if (self->count == PROGRAM_LINES_MAX || self->lines.end + length > RESPONSE_BYTES_MAX)
+        return RESPONSE_TOO_LONG;
     if (!buffer_add_line(&self->lines, line, length))
-        return ANSWER_NO_MEMORY;
+        return RESPONSE_NO_MEMORY;
     self->count++;
-    return ANSWER_WHOLE;
+    return RESPONSE_COMPLETE;
 }
 
-bool answer_next(const struct answer *self, size_t *at, const char **line, size_t *length) {
+bool response_next_line(const struct response *self, size_t *at, const char **line,
+                        size_t *length) {
     if (*at >= self->lines.end)
         return false;
     *line = self->lines.data + *at;
-    /* answer_add() ends every line with a newline, so there is one to find. */
+    /* response_add_line() ends every line with a newline, so there is one to find. */
     *length = (size_t)((const char *)memchr(*line, '\n', self->lines.end - *at) - *line);
     *at += *length + 1;
     return true;
 }
 
-size_t answer_difference(const struct answer *self, const struct answer *other) {
+size_t response_first_difference(const struct response *self, const struct response *other) {
     const struct buffer *a = &self->lines, *b = &other->lines;
     size_t line_at = 0;
     for (size_t i = 0; i < a->end && i < b->end && a->data[i] == b->data[i]; i++) {
@@ -53,64 +55,64 @@ size_t answer_difference(const struct answer *self, const struct answer *other) 
     return line_at;
 }
 
-void answer_free(struct answer *self) {
+void response_free(struct response *self) {
     free(self->lines.data);
-    *self = (struct answer){ .count = 0 };
+    *self = (struct response){ .count = 0 };
 }
 
 bool silence_is_too_long(struct silence *self, const struct process *process, int64_t timeout_ns) {
-    const int64_t before_ns = self->last_ns, waited_ns = sys_real_ns() - self->from_ns;
-    const bool runs = process_is_busy(process, &self->last_ns);
-    if (self->first_ns == 0)
-        self->first_ns = self->last_ns;
+    const int64_t before_ns = self->last_cpu_ns, waited_ns = sys_real_ns() - self->from_ns;
+    const bool is_running = process_is_busy(process, &self->last_cpu_ns);
+    if (self->first_cpu_ns == 0)
+        self->first_cpu_ns = self->last_cpu_ns;
     /* It works if it runs now, or has used CPU time since the last call, if there was one. */
-    const bool works = runs || (before_ns > 0 && self->last_ns > before_ns);
-    const bool has_time =
-        waited_ns < BUSY_FACTOR * timeout_ns && self->last_ns - self->first_ns < timeout_ns / 2;
-    return waited_ns >= timeout_ns && !(works && has_time);
+    const bool is_active = is_running || (before_ns > 0 && self->last_cpu_ns > before_ns);
+    const bool has_time = waited_ns < BUSY_FACTOR * timeout_ns &&
+                          self->last_cpu_ns - self->first_cpu_ns < timeout_ns / 2;
+    return waited_ns >= timeout_ns && !(is_active && has_time);
 }
 
-void answer_note_slow_init(struct launcher *launcher) {
-    void (*const slow_init)(void) = atomic_exchange(&launcher->slow_init, NULL);
+void response_notify_slow_init(struct launcher *launcher) {
+    void (*const slow_init)(void) = atomic_exchange(&launcher->on_slow_init, NULL);
     if (slow_init != NULL)
         slow_init();
 }
 
-bool answer_is_unwanted(const struct process *process) {
+bool response_is_cancelled(const struct process *process) {
     const struct launcher *launcher = process->launcher;
-    return launcher != NULL && launcher->gives_up != NULL && launcher->gives_up();
+    return launcher != NULL && launcher->is_cancelled != NULL && launcher->is_cancelled();
 }
 
 /* Adds lines to the answer until its `state` comes, for at most wait_ns.  Returns how the answer
- * ended, or ANSWER_SILENT if it has not yet.  *skipped counts the chunks of lines that were too
- * long. */
-static enum answer_end read_lines(struct answer *self, struct process *process, int64_t wait_ns,
-                                  int *skipped) {
+ * ended, or RESPONSE_TIMED_OUT if it has not yet.  *skipped counts the chunks of lines that were
+ * too long. */
+static enum response_status read_lines(struct response *self, struct process *process,
+                                       int64_t wait_ns, int *skipped) {
     /* Only the kind of a line matters here, and parsing that needs no names of nodes. */
     static const struct trace_header no_nodes = { .elect.nodes = 0 };
     const int64_t until_ns = sys_real_ns() + wait_ns;
     for (;;) {
         const char *line;
         size_t length;
-        const enum process_read got = process_read_line(process, &line, &length);
-        if (got == PROCESS_ENDED)
-            return ANSWER_ENDED;
-        if (got == PROCESS_LONG && ++*skipped > ANSWER_BYTES_MAX / PROGRAM_LINE_BYTES)
-            return ANSWER_TOO_LONG;
+        const enum process_read_result result = process_read_line(process, &line, &length);
+        if (result == PROCESS_EXITED)
+            return RESPONSE_EXITED;
+        if (result == PROCESS_LINE_TOO_LONG && ++*skipped > RESPONSE_BYTES_MAX / PROGRAM_LINE_BYTES)
+            return RESPONSE_TOO_LONG;
 
-        if (got == PROCESS_LINE) {
+        if (result == PROCESS_LINE) {
             struct parsed_line parsed;
-            const enum answer_end end = answer_add(self, line, length);
-            if (end != ANSWER_WHOLE)
-                return end;
+            const enum response_status status = response_add_line(self, line, length);
+            if (status != RESPONSE_COMPLETE)
+                return status;
             if (text_find(line, length, "\"state\"") < 0)
                 continue; /* saves parsing most lines */
             (void)program_parse(&no_nodes, line, length, &parsed, NULL);
             if (parsed.kind == PARSED_STATE)
-                return *skipped > 0 ? ANSWER_LACKS : ANSWER_WHOLE;
+                return *skipped > 0 ? RESPONSE_LINE_DROPPED : RESPONSE_COMPLETE;
         }
 
-        if (got != PROCESS_NOTHING)
+        if (result != PROCESS_NO_DATA)
             continue;
 
         /* No line is there yet.  Wait for one, and also for space in its stdin if
@@ -120,11 +122,13 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
         const unsigned count = process_flush(process) ? 1 : 2;
         const int64_t left_ns = until_ns - sys_real_ns();
         if (process->no_memory)
-            return ANSWER_NO_MEMORY;
-        if (left_ns <= 0 || answer_is_unwanted(process))
-            return ANSWER_SILENT;
+            return RESPONSE_NO_MEMORY;
+        if (left_ns <= 0 || response_is_cancelled(process))
+            return RESPONSE_TIMED_OUT;
 
-        (void)sys_poll(fds, count, time_min(left_ns, process->out < 0 ? ENDING_NS : LOOK_NS));
+        (void)sys_poll(
+            fds, count,
+            time_min(left_ns, process->out < 0 ? EXIT_POLL_INTERVAL_NS : POLL_INTERVAL_NS));
         /* While it writes only to stderr, that file must not fill the disk. */
         if (fds[0].revents == 0)
             process_trim_log(process);
@@ -135,15 +139,15 @@ static enum answer_end read_lines(struct answer *self, struct process *process, 
 struct slow_wait {
     int64_t timeout_ns;
     int64_t from_ns;  /* real time */
-    int64_t spent_ns; /* of the timeout, before own_time began to count */
-    struct own_time own_time;
+    int64_t spent_ns; /* of the timeout, before clock began to count */
+    struct program_clock clock;
     struct wait_handle waiting;
 };
 
 /* Returns after how much real time a wait ends, however little the program has run. */
 static int64_t longest_wait_ns(const struct process *process, int64_t timeout_ns) {
     const int64_t max_ns = process->launcher->wait_max_ns;
-    return max_ns > 0 ? max_ns : ANSWER_STRETCH * timeout_ns;
+    return max_ns > 0 ? max_ns : RESPONSE_REAL_TIME_FACTOR * timeout_ns;
 }
 
 /* Gives a program timeout_ns, of which spent_ns have just passed. */
@@ -152,57 +156,62 @@ static void set_timeout(struct slow_wait *self, const struct process *process, i
     self->timeout_ns = timeout_ns;
     self->spent_ns = spent_ns;
     self->from_ns = sys_real_ns() - spent_ns;
-    own_time_restart(&self->own_time, process);
+    program_clock_restart(&self->clock, process);
 
     waiting_end(&self->waiting);
-    self->waiting = waiting_begin(timeout_ns > ANSWER_STEP_NS ? "a program to answer \"init\""
-                                                              : "a program to answer",
+    self->waiting = waiting_begin(timeout_ns > RESPONSE_TIMEOUT_NS ? "a program to answer \"init\""
+                                                                   : "a program to answer",
                                   longest_wait_ns(process, timeout_ns) / 1000);
 }
 
 /* Goes on reading an answer in slices, and asks between them whether the time is up. */
-static enum answer_end read_slow_answer(struct answer *self, struct process *process,
-                                        struct slow_wait *wait, int *skipped) {
+static enum response_status read_slow_response(struct response *self, struct process *process,
+                                               struct slow_wait *wait, int *skipped) {
     for (;;) {
-        if (self->count > 0 && wait->timeout_ns > ANSWER_STEP_NS) /* it has started up */
-            set_timeout(wait, process, ANSWER_STEP_NS, 0);
+        if (self->count > 0 && wait->timeout_ns > RESPONSE_TIMEOUT_NS) /* it has started up */
+            set_timeout(wait, process, RESPONSE_TIMEOUT_NS, 0);
 
         const int64_t real_ns = sys_real_ns() - wait->from_ns;
         const int64_t left_ns =
-            wait->timeout_ns - wait->spent_ns - own_time_read_ns(&wait->own_time);
-        const bool is_over = left_ns <= 0 || real_ns >= longest_wait_ns(process, wait->timeout_ns);
-        if (wait->timeout_ns > ANSWER_STEP_NS && wait->timeout_ns - left_ns >= ANSWER_STEP_NS)
-            answer_note_slow_init(process->launcher);
+            wait->timeout_ns - wait->spent_ns - program_clock_read_ns(&wait->clock);
+        const bool is_expired =
+            left_ns <= 0 || real_ns >= longest_wait_ns(process, wait->timeout_ns);
+        if (wait->timeout_ns > RESPONSE_TIMEOUT_NS &&
+            wait->timeout_ns - left_ns >= RESPONSE_TIMEOUT_NS)
+            response_notify_slow_init(process->launcher);
 
         /* Even if it is over: the answer may have come while we ourselves waited for a core. */
-        const enum answer_end end = read_lines(self, process, is_over ? 0 : LOOK_NS, skipped);
-        if (end != ANSWER_SILENT || answer_is_unwanted(process))
-            return end;
-        if (!is_over)
+        const enum response_status status =
+            read_lines(self, process, is_expired ? 0 : POLL_INTERVAL_NS, skipped);
+        if (status != RESPONSE_TIMED_OUT || response_is_cancelled(process))
+            return status;
+        if (!is_expired)
             continue;
 
-        return left_ns <= 0 || process->launcher->assumes_quiet ? ANSWER_SILENT : ANSWER_STARVED;
+        return left_ns <= 0 || process->launcher->assumes_idle_machine ? RESPONSE_TIMED_OUT
+                                                                       : RESPONSE_CPU_STARVED;
     }
 }
 
-enum answer_end answer_read(struct answer *self, struct process *process, int64_t timeout_ns) {
-    /* Nearly all answers come within LOOK_NS, and nothing is measured for them. */
+enum response_status response_read(struct response *self, struct process *process,
+                                   int64_t timeout_ns) {
+    /* Nearly all answers come within POLL_INTERVAL_NS, and nothing is measured for them. */
     int skipped = 0;
     self->lines.end = 0;
     self->count = 0;
-    enum answer_end end = read_lines(self, process, LOOK_NS, &skipped);
-    if (end != ANSWER_SILENT || answer_is_unwanted(process))
-        return end;
+    enum response_status status = read_lines(self, process, POLL_INTERVAL_NS, &skipped);
+    if (status != RESPONSE_TIMED_OUT || response_is_cancelled(process))
+        return status;
 
     struct slow_wait wait = { .timeout_ns = 0 };
-    set_timeout(&wait, process, timeout_ns, LOOK_NS);
-    end = read_slow_answer(self, process, &wait, &skipped);
+    set_timeout(&wait, process, timeout_ns, POLL_INTERVAL_NS);
+    status = read_slow_response(self, process, &wait, &skipped);
     waiting_end(&wait.waiting);
-    own_time_close(&wait.own_time);
-    return end;
+    program_clock_close(&wait.clock);
+    return status;
 }
 
-enum err answer_starved(const char *name, struct err_info *info) {
+enum err response_starved_error(const char *name, struct err_info *info) {
     return err_describe(info, ERR_BUSY,
                         "the machine is too busy: %s waited for a core or the disk for most of "
                         "the time, and has not answered; repeat this on a quiet machine",

@@ -61,7 +61,7 @@ static bool enter_member(struct pair *pair, const char *name, struct text *path)
 static bool enter_any_of(struct pair *pair, const char *object, struct text *path) {
     for (struct json_member member; json_next(&object, &member);) {
         struct text name = text_local(NAME_BYTES_MAX);
-        json_string(member.name, &name);
+        json_decode_string(member.name, &name);
         if (enter_member(pair, name.data, path))
             return true;
     }
@@ -91,7 +91,7 @@ static bool enter(struct pair *pair, struct text *path) {
         return enter_any_of(pair, pair->first.at, path) ||
                enter_any_of(pair, pair->second.at, path);
 
-    return both_are(*pair, JSON_LIST) && enter_item(pair, path);
+    return both_are(*pair, JSON_ARRAY) && enter_item(pair, path);
 }
 
 /* ---- words ---- */
@@ -109,13 +109,13 @@ static void add_value(struct span value, size_t differs_at, struct text *out) {
 
     struct text part = text_local(VALUE_BYTES + 1);
     text_add_n(&part, value.at + from, value.length - from);
-    text_addf(out, "%s%s%s", from > 0 ? "..." : "", part.data, part.cut ? "..." : "");
+    text_addf(out, "%s%s%s", from > 0 ? "..." : "", part.data, part.truncated ? "..." : "");
 }
 
 /* Returns the body of a line that is a message with a type, or NULL. */
 static const char *body_of(struct span line) {
-    size_t wrong;
-    if (line.at == NULL || !json_check(line.at, line.length, &wrong))
+    size_t error_offset;
+    if (line.at == NULL || !json_validate(line.at, line.length, &error_offset))
         return NULL;
 
     const char *body = json_find(line.at, "body");
@@ -125,7 +125,7 @@ static const char *body_of(struct span line) {
 
 /* Names what differs in two lines, and returns its values.  Another type explains all the rest, and
  * so does another receiver. */
-static struct pair name_difference(struct pair lines, struct text *out) {
+static struct pair describe_location(struct pair lines, struct text *out) {
     const struct pair bodies = pair_of(body_of(lines.first), body_of(lines.second));
     if (!both_are(bodies, JSON_OBJECT)) {
         text_add(out, "a line");
@@ -148,22 +148,23 @@ static struct pair name_difference(struct pair lines, struct text *out) {
     if (both_are(values, JSON_OBJECT))
         text_add(out, path.length > 0 ? "the order in " : "the order of the fields");
     if (path.length > 0)
-        text_addf(out, "`%s%s`", path.data, path.cut ? "..." : "");
+        text_addf(out, "`%s%s`", path.data, path.truncated ? "..." : "");
     text_add(out, " of its ");
     add_value(types.first, 0, out);
     return values;
 }
 
-static struct span line_at(const struct answer *answer, size_t at) {
+static struct span line_at(const struct response *response, size_t at) {
     struct span line = { NULL, 0 };
-    (void)answer_next(answer, &at, &line.at, &line.length);
+    (void)response_next_line(response, &at, &line.at, &line.length);
     return line;
 }
 
-void contrast_answers(const struct answer *first, const struct answer *second, struct text *out) {
-    const size_t at = answer_difference(first, second);
+void response_diff_describe(const struct response *first, const struct response *second,
+                            struct text *out) {
+    const size_t at = response_first_difference(first, second);
     const struct pair values =
-        name_difference((struct pair){ line_at(first, at), line_at(second, at) }, out);
+        describe_location((struct pair){ line_at(first, at), line_at(second, at) }, out);
 
     text_add(out, " was ");
     add_value(values.first, common_bytes(values), out);

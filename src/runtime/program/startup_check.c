@@ -10,97 +10,97 @@
 #include "runtime/program/process.h"
 #include "runtime/threads/buffer.h"
 
-#define WAY_FOR_SERVERS                                                                            \
+#define SERVER_ADVICE                                                                              \
     "\nIt was run as a JSON node (ringleader help nodes). A server that uses the network itself "  \
     "needs --works PATTERN or --state COMMAND (ringleader help embedded)."
 
-enum { WORDS_BYTES = 230, BRIEF_WORDS_BYTES = 100 }; /* they leave space for the advice */
+enum { EXCERPT_BYTES = 230, BRIEF_EXCERPT_BYTES = 100 }; /* they leave space for the advice */
 
 /* What a program has written to stdout. */
 struct printed {
-    bool has_answered;
-    struct text mistake;     /* of the first wrong line that may be meant as a message */
-    struct last_words words; /* of the lines that are no messages */
+    bool has_responded;
+    struct text parse_error; /* of the first wrong line that may be meant as a message */
+    struct stderr_tail tail; /* of the lines that are no messages */
 };
 
-static void read_printed(const struct trace_header *header, const struct answer *answer,
+static void read_printed(const struct trace_header *header, const struct response *response,
                          struct printed *out) {
     const char *line;
-    for (size_t at = 0, length; answer_next(answer, &at, &line, &length);) {
+    for (size_t at = 0, length; response_next_line(response, &at, &line, &length);) {
         struct parsed_line parsed;
-        struct text wrong = text_local(WORDS_BYTES);
-        const bool is_valid = program_parse(header, line, length, &parsed, &wrong);
+        struct text error = text_local(EXCERPT_BYTES);
+        const bool is_valid = program_parse(header, line, length, &parsed, &error);
 
-        out->has_answered |= parsed.kind == PARSED_READY || parsed.kind == PARSED_STATE;
+        out->has_responded |= parsed.kind == PARSED_READY || parsed.kind == PARSED_STATE;
         if (parsed.body == NULL)
-            last_words_take(&out->words, line, length);
-        if (line[0] == '{' && wrong.length > 0 && out->mistake.length == 0)
-            text_addf(&out->mistake, "%s%s",
-                      is_valid || parsed.body == NULL ? "a line on stdout " : "", wrong.data);
+            stderr_tail_add(&out->tail, line, length);
+        if (line[0] == '{' && error.length > 0 && out->parse_error.length == 0)
+            text_addf(&out->parse_error, "%s%s",
+                      is_valid || parsed.body == NULL ? "a line on stdout " : "", error.data);
     }
 }
 
 /* Returns false if it has printed nothing but messages. */
 static bool add_stdout(const struct printed *printed, struct text *out) {
-    struct text words = text_local(WORDS_BYTES);
-    last_words_describe(&printed->words, &words);
-    if (words.length > 0)
-        text_addf(out, "; on stdout it printed: %s", words.data);
-    return words.length > 0;
+    struct text excerpt = text_local(EXCERPT_BYTES);
+    stderr_tail_describe(&printed->tail, &excerpt);
+    if (excerpt.length > 0)
+        text_addf(out, "; on stdout it printed: %s", excerpt.data);
+    return excerpt.length > 0;
 }
 
 static void describe_exit(const struct process *process, const struct printed *printed,
                           struct text *out) {
-    struct text how = text_local(WORDS_BYTES);
-    process_describe_exit(process, &how);
-    text_addf(out, "the program cannot start: it ended with %s", how.data);
+    struct text exit_status = text_local(EXCERPT_BYTES);
+    process_describe_exit(process, &exit_status);
+    text_addf(out, "the program cannot start: it ended with %s", exit_status.data);
     (void)add_stdout(printed, out);
 }
 
-static void describe_silence(const struct process *process, const struct printed *printed,
+static void describe_timeout(const struct process *process, const struct printed *printed,
                              struct text *out) {
     text_add(out, "the program has not answered \"init\" with \"init_ok\"");
-    if (printed->mistake.length > 0) {
-        text_addf(out, ": %s", printed->mistake.data);
+    if (printed->parse_error.length > 0) {
+        text_addf(out, ": %s", printed->parse_error.data);
         return;
     }
 
     if (add_stdout(printed, out))
         return;
-    if (process->skips || buffer_bytes(&process->output) > 0) {
+    if (process->is_skipping_line || buffer_bytes(&process->output) > 0) {
         text_add(out, ": its line does not end with a newline");
         return;
     }
 
-    struct text words = text_local(BRIEF_WORDS_BYTES);
-    process_last_words(process, &words);
-    if (words.length > 0)
-        text_addf(out, "; its last output: %s", words.data);
+    struct text excerpt = text_local(BRIEF_EXCERPT_BYTES);
+    process_stderr_tail(process, &excerpt);
+    if (excerpt.length > 0)
+        text_addf(out, "; its last output: %s", excerpt.data);
     text_add(out, "\nA node must flush stdout after each line (Python: print(..., flush=True); C: "
                   "setvbuf(stdout, NULL, _IOLBF, 0)), and not read all of stdin first.");
 }
 
-enum err first_answer_check(const struct trace_header *header, const struct process *process,
-                            const struct answer *answer, enum answer_end end,
-                            struct err_info *info) {
-    const bool is_unfinished =
-        end == ANSWER_SILENT || end == ANSWER_UNREADY || end == ANSWER_TOO_LONG;
-    if ((!is_unfinished && end != ANSWER_ENDED) || answer_is_unwanted(process))
+enum err startup_check_response(const struct trace_header *header, const struct process *process,
+                                const struct response *response, enum response_status status,
+                                struct err_info *info) {
+    const bool is_unfinished = status == RESPONSE_TIMED_OUT || status == RESPONSE_NO_INIT_OK ||
+                               status == RESPONSE_TOO_LONG;
+    if ((!is_unfinished && status != RESPONSE_EXITED) || response_is_cancelled(process))
         return ERR_NONE;
 
-    struct printed printed = { .mistake = text_local(WORDS_BYTES) };
-    read_printed(header, answer, &printed);
-    if (is_unfinished && printed.has_answered)
+    struct printed printed = { .parse_error = text_local(EXCERPT_BYTES) };
+    read_printed(header, response, &printed);
+    if (is_unfinished && printed.has_responded)
         return ERR_NONE;
 
-    struct text reason = text_local(sizeof info->text - sizeof WAY_FOR_SERVERS);
+    struct text reason = text_local(sizeof info->text - sizeof SERVER_ADVICE);
     if (is_unfinished)
-        describe_silence(process, &printed, &reason);
+        describe_timeout(process, &printed, &reason);
     else
         describe_exit(process, &printed, &reason);
 
-    struct text text = text_in(info->text, sizeof info->text);
+    struct text text = text_init(info->text, sizeof info->text);
     text_add(&text, reason.data);
-    text_add(&text, printed.has_answered ? "" : WAY_FOR_SERVERS);
-    return ERR_NO_START;
+    text_add(&text, printed.has_responded ? "" : SERVER_ADVICE);
+    return ERR_START_FAILED;
 }

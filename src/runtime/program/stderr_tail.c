@@ -13,7 +13,7 @@ enum { MESSAGE_LINES_MAX = 4 }; /* between an error and its trace */
 
 /* ---- kinds of lines ---- */
 
-static bool has_words(const char *line) {
+static bool has_text(const char *line) {
     for (const unsigned char *at = (const unsigned char *)line; *at != '\0'; at++) {
         if (isalnum(*at) || *at > '~')
             return true;
@@ -22,12 +22,12 @@ static bool has_words(const char *line) {
     return false;
 }
 
-bool last_words_names_error(const char *line) {
-    static const char *const words[] = { "error", "exception", "panic", "panicked", "fatal" };
-    for (size_t i = 0; i < COUNT_OF(words); i++) {
+bool stderr_tail_is_error_line(const char *line) {
+    static const char *const keywords[] = { "error", "exception", "panic", "panicked", "fatal" };
+    for (size_t i = 0; i < COUNT_OF(keywords); i++) {
         const char *rest = line;
-        for (int at; (at = text_find(rest, strlen(rest), words[i])) >= 0;) {
-            rest += (size_t)at + strlen(words[i]);
+        for (int at; (at = text_find(rest, strlen(rest), keywords[i])) >= 0;) {
+            rest += (size_t)at + strlen(keywords[i]);
             if (*rest == '\0' || *rest == ':' || *rest == ' ')
                 return true;
         }
@@ -37,13 +37,13 @@ bool last_words_names_error(const char *line) {
 }
 
 /* Is it what runtimes and parsers of options add after any error? */
-static bool is_closing_remark(const char *line) {
-    static const char *const openings[] = { "note: ",       "hint: ",    "detail: ",
+static bool is_trailer(const char *line) {
+    static const char *const prefixes[] = { "note: ",       "hint: ",    "detail: ",
                                             "usage: ",      "try '",     "try `",
                                             "exit status ", "node.js v", "for more " };
     const size_t length = strlen(line);
-    for (size_t i = 0; i < COUNT_OF(openings); i++) {
-        if (text_find(line, length, openings[i]) == 0)
+    for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
+        if (text_find(line, length, prefixes[i]) == 0)
             return true;
     }
 
@@ -68,7 +68,7 @@ static void add_shortened(const char *line, size_t bytes_max, struct text *out) 
 
 /* Notes a frame such as `  File "/home/me/raft.py", line 12, in step`, unless it is in a library or
  * has no file, like <string>. */
-static void note_place(struct last_words *self, const char *line) {
+static void record_location(struct stderr_tail *self, const char *line) {
     char path[300], number[12];
     if (sscanf(line, " File \"%299[^\"]\", line %11[0-9]", path, number) != 2)
         return;
@@ -76,62 +76,63 @@ static void note_place(struct last_words *self, const char *line) {
         return;
 
     const char *slash = strrchr(path, '/');
-    text_format(self->place, sizeof self->place, " (%.40s, line %s)",
+    text_format(self->location, sizeof self->location, " (%.40s, line %s)",
                 slash != NULL ? slash + 1 : path, number);
 }
 
-static void take_indented(struct last_words *self, const char *line) {
-    note_place(self, line);
-    self->ends_in_trace = true;
-    if (!self->follows_statement || self->since_error == 0)
+static void add_indented(struct stderr_tail *self, const char *line) {
+    record_location(self, line);
+    self->ends_in_stack_trace = true;
+    if (!self->is_last_message || self->messages_since_error == 0)
         return;
 
     /* The statement above either begins a report of its own ("Lost: the lease"), or is a frame. */
-    if (strstr(self->statement.text, ": ") != NULL)
+    if (strstr(self->message.text, ": ") != NULL)
         self->error.text[0] = '\0';
-    self->since_error--;
+    self->messages_since_error--;
 }
 
-static void take_statement(struct last_words *self, bool is_error) {
-    memcpy(self->last.place, self->place, sizeof self->place);
-    self->place[0] = '\0';
-    self->statement = self->last;
-    self->ends_in_trace = false;
+static void add_message(struct stderr_tail *self, bool is_error) {
+    memcpy(self->last.location, self->location, sizeof self->location);
+    self->location[0] = '\0';
+    self->message = self->last;
+    self->ends_in_stack_trace = false;
 
     if (is_error) {
         self->error = self->last;
-        self->since_error = 0;
-    } else if (self->since_error < MESSAGE_LINES_MAX) {
-        self->since_error++;
+        self->messages_since_error = 0;
+    } else if (self->messages_since_error < MESSAGE_LINES_MAX) {
+        self->messages_since_error++;
     } else {
         self->error.text[0] = '\0';
     }
 }
 
 /* The line is not empty, and has no blanks at its end. */
-static void take_line(struct last_words *self, const char *line) {
+static void add_line(struct stderr_tail *self, const char *line) {
     const bool is_indented = isspace((unsigned char)line[0]);
-    const bool is_heading = line[strlen(line) - 1] == ':', is_error = last_words_names_error(line);
-    const bool is_statement =
-        !is_indented && has_words(line) && !is_closing_remark(line) && (is_error || !is_heading);
-    const bool continues = is_statement && self->error_goes_on && !is_error;
+    const bool is_heading = line[strlen(line) - 1] == ':',
+               is_error = stderr_tail_is_error_line(line);
+    const bool is_message =
+        !is_indented && has_text(line) && !is_trailer(line) && (is_error || !is_heading);
+    const bool continues = is_message && self->is_error_continued && !is_error;
 
-    struct text text = text_in(self->last.text, sizeof self->last.text);
-    if (continues && strlen(self->error.text) < text.bytes / 2) {
+    struct text text = text_init(self->last.text, sizeof self->last.text);
+    if (continues && strlen(self->error.text) < text.capacity / 2) {
         text_add(&text, self->error.text);
         text_add_char(&text, ' ');
     }
-    add_shortened(line, text.bytes - text.length - 1, &text);
+    add_shortened(line, text.capacity - text.length - 1, &text);
 
     if (is_indented)
-        take_indented(self, line);
-    if (is_statement)
-        take_statement(self, is_error || continues);
-    self->follows_statement = is_statement;
-    self->error_goes_on = is_statement && is_heading;
+        add_indented(self, line);
+    if (is_message)
+        add_message(self, is_error || continues);
+    self->is_last_message = is_message;
+    self->is_error_continued = is_message && is_heading;
 }
 
-void last_words_take(struct last_words *self, const char *lines, size_t length) {
+void stderr_tail_add(struct stderr_tail *self, const char *lines, size_t length) {
     for (size_t done = 0; done < length;) {
         struct text line = text_local(READ_BYTES);
         const char *next = lines + done;
@@ -146,16 +147,16 @@ void last_words_take(struct last_words *self, const char *lines, size_t length) 
         /* A report of several errors draws a margin to the left of each. */
         const char *margin = line.data + strspn(line.data, " ");
         if (bytes > 0)
-            take_line(self, text_starts(margin, "| ") ? margin + 2 : line.data);
+            add_line(self, text_starts_with(margin, "| ") ? margin + 2 : line.data);
     }
 }
 
-void last_words_describe(const struct last_words *self, struct text *out) {
-    const struct said_line *line = self->statement.text[0] != '\0' ? &self->statement : &self->last;
-    if (self->ends_in_trace && self->error.text[0] != '\0')
+void stderr_tail_describe(const struct stderr_tail *self, struct text *out) {
+    const struct output_line *line = self->message.text[0] != '\0' ? &self->message : &self->last;
+    if (self->ends_in_stack_trace && self->error.text[0] != '\0')
         line = &self->error;
 
-    const size_t space = out->bytes - out->length - 1, place_bytes = strlen(line->place);
-    add_shortened(line->text, space > place_bytes ? space - place_bytes : 0, out);
-    text_add(out, line->place);
+    const size_t space = out->capacity - out->length - 1, location_bytes = strlen(line->location);
+    add_shortened(line->text, space > location_bytes ? space - location_bytes : 0, out);
+    text_add(out, line->location);
 }

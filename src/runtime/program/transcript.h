@@ -10,17 +10,17 @@
 #include "runtime/threads/buffer.h"
 
 /* It begins as zeroes.  Of a very long life, or without memory, only the beginning is recorded. */
-struct life {
+struct transcript {
     struct buffer text;  /* lines and answers, in turn */
     struct buffer steps; /* their lengths */
     bool is_full;
 };
 
 /* A line that the program has ignored gets no answer. */
-void life_add_line(struct life *self, const char *line, size_t length);
-void life_add_answer(struct life *self, const struct answer *answer);
+void transcript_add_line(struct transcript *self, const char *line, size_t length);
+void transcript_add_response(struct transcript *self, const struct response *response);
 
-enum replay_end {
+enum replay_result {
     REPLAY_SAME,
     REPLAY_DIFFERS, /* also if the process ends or hangs */
     REPLAY_UNKNOWN, /* after a signal, without memory, or on a machine that is too busy */
@@ -28,7 +28,8 @@ enum replay_end {
 
 /* Gives a process the lines one by one, and compares its answers byte for byte.  It has timeout_ns
  * for each. */
-enum replay_end life_replay(const struct life *self, struct process *process, int64_t timeout_ns);
+enum replay_result transcript_replay(const struct transcript *self, struct process *process,
+                                     int64_t timeout_ns);
 
 /* Leaves an empty record. */
-void life_free(struct life *self);
+void transcript_free(struct transcript *self);

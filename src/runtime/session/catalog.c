@@ -21,9 +21,9 @@ const struct catalog *catalog_in_use(void) {
     return &empty;
 }
 
-const struct builtin *catalog_entry(int nth) {
+const struct builtin *catalog_entry(int index) {
     const struct builtin *entry = catalog_in_use()->entries;
-    while (entry->name != NULL && nth-- > 0)
+    while (entry->name != NULL && index-- > 0)
         entry++;
     return entry->name != NULL ? entry : NULL;
 }

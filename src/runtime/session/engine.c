@@ -39,9 +39,9 @@ static void enqueue(struct event_sink *sink, const struct event *event) {
 
 /* Has the engine or its ring an error?  The ring's is copied into self->err and self->info. */
 static bool has_failed(struct engine *self) {
-    if (self->err == ERR_NONE && self->ring->err != ERR_NONE) {
-        self->err = self->ring->err;
-        self->info = self->ring->info;
+    if (self->err == ERR_NONE && self->network->err != ERR_NONE) {
+        self->err = self->network->err;
+        self->info = self->network->info;
     }
     return self->err != ERR_NONE;
 }
@@ -49,20 +49,20 @@ static bool has_failed(struct engine *self) {
 /* Simulates the next thing that is due by until_us, and by the paced clock; its events go into
  * the queue.  Returns ENGINE_EVENT if something was due, ENGINE_TIME if until_us is reached, and
  * otherwise ENGINE_IDLE. */
-static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
+static enum engine_status step_sim(struct engine *self, int64_t until_us) {
     int64_t to_us = until_us;
     if (self->paced)
         to_us = time_min(to_us, pacer_read(&self->pacer, sys_now_ns()));
 
     /* If our process was suspended, the pacer leaves that time out; a CLOCK event tells of it. */
-    pacer_report_gap(&self->pacer, self->ring->now_us, &self->sink);
-    to_us = time_max(to_us, self->ring->now_us);
+    pacer_report_gap(&self->pacer, self->network->now_us, &self->sink);
+    to_us = time_max(to_us, self->network->now_us);
 
     /* With no limit and nothing scheduled, there is no time to advance to. */
     if (to_us == TIME_NEVER && sim_next_us(self->sim) == TIME_NEVER)
         return ENGINE_IDLE;
     if (self->paced)
-        sim_rest(self->sim, &self->sink); /* a viewer wants to know why all is quiet */
+        sim_notify_idle(self->sim, &self->sink); /* a viewer wants to know why all is quiet */
     if (!has_failed(self) && sim_step(self->sim, to_us, &self->sink))
         return ENGINE_EVENT;
 
@@ -71,10 +71,10 @@ static enum engine_answer step_sim(struct engine *self, int64_t until_us) {
 
 /* Takes the next event from the queue, and runs the simulator to refill it.  With ENGINE_BLOCK it
  * sleeps at most once, until the paced clock reaches the next thing that is due. */
-static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enum engine_wait wait,
-                                      struct event *out) {
+static enum engine_status next_from_sim(struct engine *self, int64_t until_us,
+                                        enum engine_wait wait, struct event *out) {
     for (;;) {
-        if (buffer_take_event(&self->queue, until_us, out))
+        if (buffer_pop_event(&self->queue, until_us, out))
             return ENGINE_EVENT;
         if (has_failed(self))
             return ENGINE_FAILED;
@@ -83,11 +83,11 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enu
         if (buffer_bytes(&self->queue) > 0)
             return ENGINE_TIME; /* the next event is later */
 
-        const enum engine_answer answer = step_sim(self, until_us);
-        if (answer == ENGINE_EVENT || buffer_bytes(&self->queue) > 0)
+        const enum engine_status status = step_sim(self, until_us);
+        if (status == ENGINE_EVENT || buffer_bytes(&self->queue) > 0)
             continue;
-        if (answer == ENGINE_TIME || wait == ENGINE_POLL)
-            return answer;
+        if (status == ENGINE_TIME || wait == ENGINE_POLL)
+            return status;
 
         const int64_t due_us = time_min(sim_next_us(self->sim), until_us);
 
@@ -103,11 +103,11 @@ static enum engine_answer next_of_sim(struct engine *self, int64_t until_us, enu
 
 bool engine_stream_step(struct engine *self, int64_t before_us, struct event_sink *sink) {
     if (buffer_bytes(&self->queue) > 0 || self->stopped || has_failed(self) ||
-        before_us <= self->ring->now_us || before_us == TIME_NEVER)
+        before_us <= self->network->now_us || before_us == TIME_NEVER)
         return false;
 
     const bool has_stepped = sim_step(self->sim, before_us - 1, sink);
-    self->ring->sink = &self->sink;
+    self->network->sink = &self->sink;
     return has_stepped;
 }
 
@@ -117,8 +117,8 @@ void engine_jump(struct engine *self, int64_t t_us) {
     pacer_pause(&self->pacer, true, sys_now_ns());
 
     /* Set the pacer's reading, and forget any suspension that it has not reported yet. */
-    self->pacer.cluster_us = time_max(t_us, self->ring->now_us);
-    self->pacer.left_out_ns = 0;
+    self->pacer.cluster_us = time_max(t_us, self->network->now_us);
+    self->pacer.skipped_ns = 0;
 }
 
 /* ---- opening ---------------------------------------------------------------------------- */
@@ -127,13 +127,13 @@ static enum err open_sim(struct engine *self, const struct trace_header *header,
                          enum engine_clock clock) {
     const struct subject_session *session = subject_session_of(header->subject);
     if (session->simulate == NULL)
-        return subject_refuse_simulation(header->subject, &self->info);
+        return subject_reject_simulation(header->subject, &self->info);
 
     const enum err err = session->simulate(header, &self->sink, &self->sim, &self->info);
     if (err != ERR_NONE)
         return err;
 
-    self->ring = &self->sim->ring;
+    self->network = &self->sim->network;
     self->paced = clock == CLOCK_PACED;
 
     pacer_init(&self->pacer, sys_now_ns());
@@ -150,11 +150,11 @@ static enum err open_cluster(struct engine *self, const struct trace_header *hea
 
     const enum err err = session->start(header, &self->cluster, &self->info);
     if (self->cluster != NULL)
-        self->ring = self->cluster->ring;
-    if (err != ERR_NONE || programs_assume_quiet())
+        self->network = self->cluster->network;
+    if (err != ERR_NONE || programs_assume_idle_machine())
         return err;
 
-    return cluster_watch_machine(self->cluster, &self->info);
+    return cluster_monitor_load(self->cluster, &self->info);
 }
 
 enum err engine_open(struct engine *self, const struct trace_header *header,
@@ -179,7 +179,7 @@ enum err engine_open_trace(struct engine *self, const char *path, struct trace_h
     *header = self->trace_source->header;
 
     /* A file may come from anywhere: the command that it names must never be started. */
-    programs_from_trace(header->programs.command);
+    programs_set_untrusted(header->programs.command);
     return ERR_NONE;
 }
 
@@ -187,8 +187,8 @@ void engine_close(struct engine *self) {
     if (self->cluster != NULL)
         cluster_close(self->cluster);
 
-    if (self->sim != NULL && self->ring->kind->close != NULL)
-        self->ring->kind->close(self->ring);
+    if (self->sim != NULL && self->network->kind->close != NULL)
+        self->network->kind->close(self->network);
     if (self->trace_source != NULL)
         trace_source_close(self->trace_source);
 
@@ -202,42 +202,42 @@ void engine_close(struct engine *self) {
 
 /* Takes the next event of the nodes that run in real time.  With ENGINE_BLOCK it blocks at most
  * once. */
-static enum engine_answer next_of_cluster(struct engine *self, int64_t until_us,
-                                          enum engine_wait wait, struct event *out) {
+static enum engine_status next_from_cluster(struct engine *self, int64_t until_us,
+                                            enum engine_wait wait, struct event *out) {
     for (;; wait = ENGINE_POLL) {
-        const enum engine_answer answer = cluster_take(self->cluster, until_us, out);
-        if (answer == ENGINE_END && has_failed(self))
+        const enum engine_status status = cluster_next_event(self->cluster, until_us, out);
+        if (status == ENGINE_END && has_failed(self))
             return ENGINE_FAILED;
-        if (answer != ENGINE_IDLE)
-            return answer;
+        if (status != ENGINE_IDLE)
+            return status;
 
-        self->own_clocks = cluster_has_own_clocks(self->cluster);
+        self->has_own_clocks = cluster_has_own_clocks(self->cluster);
         if (wait == ENGINE_POLL || !cluster_wait(self->cluster, until_us))
             return ENGINE_IDLE;
     }
 }
 
-enum engine_answer engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
+enum engine_status engine_next(struct engine *self, int64_t until_us, enum engine_wait wait,
                                struct event *out) {
     if (self->sim != NULL)
-        return next_of_sim(self, until_us, wait, out);
+        return next_from_sim(self, until_us, wait, out);
     if (self->cluster != NULL)
-        return next_of_cluster(self, until_us, wait, out);
+        return next_from_cluster(self, until_us, wait, out);
     if (self->stopped)
         return ENGINE_END;
 
-    self->trace_source->no_wait = wait == ENGINE_POLL;
+    self->trace_source->is_nonblocking = wait == ENGINE_POLL;
     const struct lines *file = &self->trace_source->lines;
 
     /* A pipe has no size.  The 1 keeps the divisor from being 0 for a small file. */
     if (file->file_bytes > 0)
-        self->read_permille = (uint32_t)(file->taken_bytes / (file->file_bytes / 1000 + 1));
+        self->read_permille = (uint32_t)(file->consumed_bytes / (file->file_bytes / 1000 + 1));
     return trace_source_next(self->trace_source, out, &self->err, &self->info);
 }
 
 int64_t engine_now_us(const struct engine *self) {
     if (self->sim != NULL)
-        return self->ring->now_us;
+        return self->network->now_us;
     if (self->cluster != NULL)
         return cluster_now_us(self->cluster);
     return self->trace_source->t_us;
@@ -262,12 +262,13 @@ void engine_pause(struct engine *self, bool paused) {
         pacer_pause(&self->pacer, paused, sys_now_ns());
 }
 
-void engine_speed(struct engine *self, uint32_t permille, int64_t change_us, uint32_t then) {
+void engine_set_speed(struct engine *self, uint32_t permille, int64_t change_us,
+                      uint32_t later_permille) {
     self->permille = permille;
     if (self->cluster != NULL)
-        cluster_speed(self->cluster, permille, change_us, then);
+        cluster_set_speed(self->cluster, permille, change_us, later_permille);
     if (self->paced)
-        pacer_speed(&self->pacer, permille, change_us, then, sys_now_ns());
+        pacer_set_speed(&self->pacer, permille, change_us, later_permille, sys_now_ns());
 }
 
 void engine_run_for(struct engine *self, int64_t us) {
@@ -283,21 +284,21 @@ void engine_stop(struct engine *self, enum engine_ending ending) {
 
     self->stopped = true;
     if (self->sim != NULL && ending == ENGINE_FINISHED && !has_failed(self))
-        sim_rest(self->sim, &self->sink);
+        sim_notify_idle(self->sim, &self->sink);
     if (self->cluster == NULL)
         return;
     if (ending == ENGINE_FINISHED)
-        cluster_rest(self->cluster);
+        cluster_notify_idle(self->cluster);
 
     cluster_stop(self->cluster);
 }
 
 void engine_stderr(const struct engine *self, uint8_t node, struct text *last, struct text *path) {
-    if (self->ring != NULL && self->ring->kind->last_stderr != NULL)
-        self->ring->kind->last_stderr(self->ring, node, last, path);
+    if (self->network != NULL && self->network->kind->last_stderr != NULL)
+        self->network->kind->last_stderr(self->network, node, last, path);
 }
 
 bool engine_describe_delay(const struct engine *self, struct text *out) {
-    return self->cluster != NULL && self->ring->kind->describe_delay != NULL &&
-           self->ring->kind->describe_delay(self->ring, out);
+    return self->cluster != NULL && self->network->kind->describe_delay != NULL &&
+           self->network->kind->describe_delay(self->network, out);
 }

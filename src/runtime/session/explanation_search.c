@@ -29,59 +29,60 @@ static bool concerns(const struct event *event, uint8_t node) {
     case EVENT_DELIVER:
         return event->to == node;
     case EVENT_DROP:
-        return drop_table[event->reason].arrived ? event->node == node
-                                                 : event->from == node || event->to == node;
+        return drop_table[event->drop_reason].arrived ? event->node == node
+                                                      : event->from == node || event->to == node;
     case EVENT_COMMAND:
         /* A command that names neither nodes nor a link, such as a partition, is about all
          * nodes. */
-        return (set_is_empty(command->who) && command->from == NODE_NONE) ||
-               set_has(command->who, node) || command->from == node || command->to == node;
+        return (set_is_empty(command->nodes) && command->from == NODE_NONE) ||
+               set_has(command->nodes, node) || command->from == node || command->to == node;
     default:
-        return event->node == node || (event_info_of(event)->traits & OF_RING) != 0;
+        return event->node == node || (event_info_of(event)->traits & IS_CLUSTER_WIDE) != 0;
     }
 }
 
 /* Is the event worth stopping at, at this level of detail?  A met expectation changes nothing,
  * and neither does following nobody or oneself.  The membership only follows a death or a
  * revival, and matters only under the quorum policy that uses it. */
-static bool is_step(enum quorum_policy policy, const struct event *event, enum why_steps steps) {
+static bool passes_filter(enum quorum_policy policy, const struct event *event,
+                          enum explanation_filter filter) {
     const bool follows = event->leader < NODES_MAX && event->leader != event->node;
     if (event->kind == EVENT_FOLLOW && !follows)
-        return steps == WHY_STEPS_EACH;
+        return filter == EXPLANATION_FILTER_ALL;
     if (event->kind == EVENT_MEMBERSHIP)
-        return policy == QUORUM_ACTIVE && steps != WHY_STEPS_TURNS;
+        return policy == QUORUM_ACTIVE && filter != EXPLANATION_FILTER_CHANGES;
 
-    return event->kind != EVENT_EXPECT || !event->met || steps == WHY_STEPS_EACH;
+    return event->kind != EVENT_EXPECT || !event->met || filter == EXPLANATION_FILTER_ALL;
 }
 
-size_t why_find(const struct history *history, size_t from, size_t end, uint8_t node,
-                enum history_direction direction, enum why_steps steps) {
+size_t explanation_find_event(const struct history *history, size_t from, size_t end, uint8_t node,
+                              enum history_direction direction, enum explanation_filter filter) {
     struct event event;
-    static const unsigned wanted[] = {
-        [WHY_STEPS_TURNS] = HISTORY_TURNS,
-        [WHY_STEPS_NOTABLE] = HISTORY_NEWS,
-        [WHY_STEPS_EACH] = HISTORY_NEWS | HISTORY_ROUTINE,
+    static const unsigned kinds[] = {
+        [EXPLANATION_FILTER_CHANGES] = HISTORY_CHANGES,
+        [EXPLANATION_FILTER_NOTABLE] = HISTORY_NOTABLE,
+        [EXPLANATION_FILTER_ALL] = HISTORY_NOTABLE | HISTORY_ROUTINE,
     };
     const enum quorum_policy policy = history_newest(history)->header.elect.policy;
 
     /* Backward, history_find() begins before `at`; forward it begins at `at`, so step past the last
      * find. */
     for (size_t at = from;; at += direction == HISTORY_FORWARD) {
-        at = history_find(history, wanted[steps], at, direction, &event);
+        at = history_find(history, kinds[filter], at, direction, &event);
         if (at >= end)
             return end;
-        if (is_step(policy, &event, steps) && (node == NODE_NONE || concerns(&event, node)))
+        if (passes_filter(policy, &event, filter) && (node == NODE_NONE || concerns(&event, node)))
             return at;
     }
 }
 
 /* Did the event happen at this node, rather than being a command or a verdict that names it? */
-static bool is_own(const struct event *event, uint8_t node) {
+static bool happened_at(const struct event *event, uint8_t node) {
     return event->node == node && event->kind != EVENT_COMMAND && event->kind != EVENT_VIOLATION &&
            event->kind != EVENT_EXPECT;
 }
 
-size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
+size_t explanation_find_last_change(const struct history *history, size_t end, uint8_t node) {
     /* To follow nobody or oneself is often just a part of another turn at the same instant, such as
      * a change of role.  That turn says more, and is preferred. */
     struct event event;
@@ -90,12 +91,12 @@ size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
     int64_t follow_us = 0;
 
     for (size_t at = end;;) {
-        at = history_find(history, HISTORY_TURNS, at, HISTORY_BACKWARD, &event);
+        at = history_find(history, HISTORY_CHANGES, at, HISTORY_BACKWARD, &event);
         if (at >= end || (follow != end && event.t_us != follow_us))
             return follow;
-        if (!is_own(&event, node))
+        if (!happened_at(&event, node))
             continue;
-        if (is_step(policy, &event, WHY_STEPS_TURNS))
+        if (passes_filter(policy, &event, EXPLANATION_FILTER_CHANGES))
             return at;
 
         if (event.kind == EVENT_FOLLOW && follow == end) {
@@ -107,7 +108,7 @@ size_t why_find_own(const struct history *history, size_t end, uint8_t node) {
 
 /* May this event come between the events of one step of the node?  Verdicts about them may, and
  * so may the acknowledgement at another node, which in the model checker arrives at once. */
-static bool is_in_between(const struct event *event, uint8_t node) {
+static bool may_interleave(const struct event *event, uint8_t node) {
     if (event->kind == EVENT_VIOLATION || event->kind == EVENT_EXPECT)
         return true;
     return event->message == MESSAGE_ACKNOWLEDGEMENT && event->node != node;
@@ -117,14 +118,14 @@ static bool is_in_between(const struct event *event, uint8_t node) {
  * it into *cause and returns its number.  Returns `number` if there is none. */
 static size_t find_cause(const struct history *history, size_t number, const struct event *event,
                          struct event *cause) {
-    if ((event_info_of(event)->traits & OF_STEP) == 0)
+    if ((event_info_of(event)->traits & IS_STEP_OUTPUT) == 0)
         return number;
 
     for (size_t at = number; at > history->first;) {
         history_get(history, --at, cause);
         if (cause->t_us != event->t_us)
             break;
-        if (is_in_between(cause, event->node))
+        if (may_interleave(cause, event->node))
             continue;
         if (cause->node != event->node)
             break;
@@ -148,29 +149,29 @@ static size_t find_cause(const struct history *history, size_t number, const str
 /* Searches forward for the result of a message that has arrived, or of a leader's voting for
  * another: the first later event of the same step that gives a reason.  Returns true if it has
  * copied one into *answer. */
-static bool find_answer(const struct history *history, size_t number, const struct event *event,
-                        struct event *answer) {
-    const bool role = event->kind == EVENT_ROLE && event->why == WHY_VOTED_FOR_ANOTHER;
+static bool find_outcome(const struct history *history, size_t number, const struct event *event,
+                         struct event *outcome) {
+    const bool role = event->kind == EVENT_ROLE && event->reason == REASON_VOTED_FOR_ANOTHER;
     if (!role && (event->kind != EVENT_DELIVER || event->message == MESSAGE_ACKNOWLEDGEMENT))
         return false;
 
     while (++number < history->count) {
-        history_get(history, number, answer);
-        const bool same = answer->message == event->message && answer->origin == event->origin;
-        if (is_in_between(answer, event->node))
+        history_get(history, number, outcome);
+        const bool same = outcome->message == event->message && outcome->origin == event->origin;
+        if (may_interleave(outcome, event->node))
             continue;
-        if (answer->t_us != event->t_us || answer->node != event->node)
+        if (outcome->t_us != event->t_us || outcome->node != event->node)
             return false;
 
-        switch (answer->kind) {
+        switch (outcome->kind) {
         case EVENT_VOTE:
-            return answer->leader != answer->node; /* a vote for itself is due to rule 5 */
+            return outcome->leader != outcome->node; /* a vote for itself is due to rule 5 */
         case EVENT_LEASE:
         case EVENT_RELEASE:
             return true;
         case EVENT_ROLE:
             /* Only rules 2 and 4 change a role in response to a message. */
-            if (reason_table[answer->why].rule == 2 || reason_table[answer->why].rule == 4)
+            if (reason_table[outcome->reason].rule == 2 || reason_table[outcome->reason].rule == 4)
                 return true;
             break;
         case EVENT_SEND:
@@ -181,8 +182,8 @@ static bool find_answer(const struct history *history, size_t number, const stru
         case EVENT_DROP:
             /* UNANSWERED means that passing it on was given up, which is no response to its
              * arrival. */
-            if (same && answer->id == event->id)
-                return answer->reason != DROP_UNANSWERED;
+            if (same && outcome->id == event->id)
+                return outcome->drop_reason != DROP_UNANSWERED;
             break;
         case EVENT_PRE_VOTE:
         case EVENT_SKIP:
@@ -200,9 +201,9 @@ static bool find_answer(const struct history *history, size_t number, const stru
 /* Searches backward from the number `before` for the SEND of the message that `about` is about;
  * for a SKIP, that is the attempt which got no answer.  Returns true if it has copied one into
  * *sent. */
-static bool find_sent(const struct history *history, size_t before, const struct event *about,
+static bool find_sent(const struct history *history, size_t before, const struct event *event,
                       struct event *sent) {
-    const bool skip = about->kind == EVENT_SKIP;
+    const bool skip = event->kind == EVENT_SKIP;
     const size_t first =
         before > history->first + SEND_LOOKBACK ? before - SEND_LOOKBACK : history->first;
 
@@ -212,10 +213,10 @@ static bool find_sent(const struct history *history, size_t before, const struct
 
         /* An id of 0 identifies no message.  `skipped`, the neighbour that did not answer, shares
          * its byte with `to`, so in a SEND it is the receiver. */
-        if (!skip && about->id != 0 && sent->id == about->id)
+        if (!skip && event->id != 0 && sent->id == event->id)
             return true;
-        if (skip && sent->message != MESSAGE_ACKNOWLEDGEMENT && sent->from == about->node &&
-            sent->skipped == about->skipped)
+        if (skip && sent->message != MESSAGE_ACKNOWLEDGEMENT && sent->from == event->node &&
+            sent->skipped == event->skipped)
             return true;
     }
 
@@ -240,29 +241,29 @@ static size_t state_before(const struct history *history, size_t cause, size_t n
     history_get(history, cause + 1, &first);
 
     /* To give up is to end one's own role: the lease is over or never came, or the node resigns. */
-    const bool stepped = first.kind == EVENT_ROLE && reason_gives_up(first.why);
+    const bool has_stepped_down = first.kind == EVENT_ROLE && reason_is_step_down(first.reason);
     const bool released = first.kind == EVENT_RELEASE && event->kind == EVENT_PRE_VOTE;
     const bool same_step = first.node == event->node && first.t_us == event->t_us;
-    return same_step && (stepped || released) ? cause + 2 : cause;
+    return same_step && (has_stepped_down || released) ? cause + 2 : cause;
 }
 
-void why_look(const struct history *history, struct moment *cursor, size_t number,
-              struct why *out) {
-    struct event event, cause, sent, answer;
-    struct why_case about = { .event = history_get(history, number, &event) };
+void explanation_from_history(const struct history *history, struct history_cursor *cursor,
+                              size_t number, struct explanation *out) {
+    struct event event, cause, sent, outcome;
+    struct explanation_query context = { .event = history_get(history, number, &event) };
 
     const size_t at = find_cause(history, number, &event, &cause);
     if (at != number)
-        about.cause = &cause;
+        context.cause = &cause;
 
     /* The message in question is the event's own, or else that of its cause. */
     const struct event *message =
-        event.kind == EVENT_DELIVER || event.kind == EVENT_DROP ? &event : about.cause;
+        event.kind == EVENT_DELIVER || event.kind == EVENT_DROP ? &event : context.cause;
     if (message != NULL && find_sent(history, number, message, &sent))
-        about.sent = &sent;
-    if (find_answer(history, number, &event, &answer))
-        about.answer = &answer;
+        context.sent = &sent;
+    if (find_outcome(history, number, &event, &outcome))
+        context.response = &outcome;
 
     const size_t end = state_before(history, at, number, &event);
-    why_event(history_view(history, cursor, end)->state, &about, out);
+    explanation_for_event(history_view(history, cursor, end)->state, &context, out);
 }

@@ -1,8 +1,8 @@
 /* Keeps the events of a run in memory, so that the dashboard can go back to any moment.
  *
- * Events are numbered from 0 and stored in blocks of HISTORY_BLOCK.  Each block begins with a
- * snapshot of the state and the view (what is drawn of it) before its first event.
- * When memory is short the oldest blocks are forgotten, and self->first rises. */
+ * Events are numbered from 0 and stored in blocks of HISTORY_BLOCK_EVENTS.  Each block begins with
+ * a snapshot of the state and the view (what is drawn of it) before its first event. When memory is
+ * short the oldest blocks are forgotten, and self->first rises. */
 #include "runtime/session/history.h"
 
 #include <stdlib.h>
@@ -19,9 +19,9 @@
 #include "runtime/threads/buffer.h"
 
 struct history_block {
-    unsigned kinds; /* that it has: a set of enum history_find */
-    struct moment before;
-    struct event event[HISTORY_BLOCK];
+    unsigned kinds; /* that it has: a set of enum history_kind */
+    struct history_cursor before;
+    struct event event[HISTORY_BLOCK_EVENTS];
 };
 
 struct history_store {
@@ -35,18 +35,18 @@ struct history_store {
 static struct history_block *block_of(const struct history *self, size_t number) {
     const struct buffer *full = &self->store->full;
     struct history_block *block = &self->store->filling;
-    const size_t at = full->begin + (number - self->first) / HISTORY_BLOCK * sizeof(void *);
+    const size_t at = full->begin + (number - self->first) / HISTORY_BLOCK_EVENTS * sizeof(void *);
     if (at < full->end)
         memcpy(&block, full->data + at, sizeof(void *));
     return block;
 }
 
 static const struct event *event_of(const struct history *self, size_t number) {
-    return &block_of(self, number)->event[number % HISTORY_BLOCK];
+    return &block_of(self, number)->event[number % HISTORY_BLOCK_EVENTS];
 }
 
 /* Frees the oldest full block.  Returns false if there is none. */
-static bool forget_oldest(struct history *self) {
+static bool drop_oldest(struct history *self) {
     struct history_block *oldest = block_of(self, self->first);
     if (oldest == &self->store->filling)
         return false;
@@ -54,12 +54,12 @@ static bool forget_oldest(struct history *self) {
     self->bytes -= sizeof *oldest;
     free(oldest);
     self->store->full.begin += sizeof(void *);
-    self->first += HISTORY_BLOCK;
+    self->first += HISTORY_BLOCK_EVENTS;
     return true;
 }
 
 /* Appends a copy of the newest block to the full ones.  Returns false if memory runs out. */
-static bool keep_block(struct history *self) {
+static bool store_block(struct history *self) {
     struct history_store *store = self->store;
     void *copy = malloc(sizeof store->filling);
     if (copy == NULL || !buffer_add(&store->full, &copy, sizeof copy)) {
@@ -76,33 +76,33 @@ static bool keep_block(struct history *self) {
 static void begin_block(struct history *self) {
     struct history_block *block = &self->store->filling;
     block->kinds = 0;
-    block->before.run = self->run;
+    block->before.history_id = self->id;
     block->before.number = self->count;
     block->before.state = self->store->state;
     block->before.view = self->store->newest;
     block->before.view.state = NULL;
 }
 
-enum history_find history_kind(const struct event *event) {
+enum history_kind history_kind(const struct event *event) {
     /* An acknowledgement only acknowledges one hop of a message, so even its loss is routine. */
     switch (event->kind) {
     case EVENT_WRITE:
-        return event->accepted ? HISTORY_ROUTINE : HISTORY_TURNS;
+        return event->accepted ? HISTORY_ROUTINE : HISTORY_CHANGES;
     case EVENT_SKIP:
         return HISTORY_LOSSES;
     case EVENT_DROP:
         if (event->message == MESSAGE_ACKNOWLEDGEMENT || event->routine)
             return HISTORY_ROUTINE;
-        return drop_table[event->reason].arrived ? HISTORY_REFUSALS : HISTORY_LOSSES;
+        return drop_table[event->drop_reason].arrived ? HISTORY_REJECTIONS : HISTORY_LOSSES;
     default:
-        return (event_info_of(event)->traits & IS_ROUTINE) != 0 ? HISTORY_ROUTINE : HISTORY_TURNS;
+        return (event_info_of(event)->traits & IS_ROUTINE) != 0 ? HISTORY_ROUTINE : HISTORY_CHANGES;
     }
 }
 
 bool history_open(struct history *self, const struct trace_header *header) {
     static uint64_t runs;
     struct history_store *store = calloc(1, sizeof *store);
-    *self = (struct history){ .run = ++runs, .bytes_max = HISTORY_BYTES_MAX, .store = store };
+    *self = (struct history){ .id = ++runs, .bytes_max = HISTORY_BYTES_MAX, .store = store };
     if (store == NULL)
         return false;
 
@@ -117,7 +117,7 @@ void history_close(struct history *self) {
     if (store == NULL)
         return;
 
-    while (forget_oldest(self))
+    while (drop_oldest(self))
         continue;
     free(store->full.data);
     free(store);
@@ -126,24 +126,24 @@ void history_close(struct history *self) {
 
 void history_add(struct history *self, const struct event *event) {
     struct history_store *store = self->store;
-    const size_t at = self->count % HISTORY_BLOCK;
+    const size_t at = self->count % HISTORY_BLOCK_EVENTS;
     self->count++;
     store->filling.kinds |= history_kind(event);
     store->filling.event[at] = *event;
-    view_event(&store->newest, event);
-    state_event(&store->state, event);
-    if (at < HISTORY_BLOCK - 1)
+    view_on_event(&store->newest, event);
+    state_apply_event(&store->state, event);
+    if (at < HISTORY_BLOCK_EVENTS - 1)
         return;
 
     /* Forget old blocks until there is memory for this one. */
-    while (self->first < self->count && !keep_block(self)) {
-        if (!forget_oldest(self))
+    while (self->first < self->count && !store_block(self)) {
+        if (!drop_oldest(self))
             self->first = self->count; /* no memory even for this block alone */
     }
 
     /* Keep within the limit, but never forget the block that has just been filled. */
-    while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK < self->count)
-        (void)forget_oldest(self);
+    while (self->bytes > self->bytes_max && self->first + HISTORY_BLOCK_EVENTS < self->count)
+        (void)drop_oldest(self);
     begin_block(self);
 }
 
@@ -153,7 +153,7 @@ const struct event *history_get(const struct history *self, size_t number, struc
     return out;
 }
 
-size_t history_until(const struct history *self, int64_t t_us) {
+size_t history_count_until(const struct history *self, int64_t t_us) {
     size_t low = self->first, high = self->count;
     while (low < high) {
         const size_t half = low + (high - low) / 2;
@@ -166,7 +166,7 @@ size_t history_until(const struct history *self, int64_t t_us) {
     return low;
 }
 
-int64_t history_from_us(const struct history *self) {
+int64_t history_earliest_us(const struct history *self) {
     return self->first > 0 && self->first < self->count ? event_of(self, self->first)->t_us : 0;
 }
 
@@ -174,40 +174,41 @@ const struct view *history_newest(const struct history *self) {
     return &self->store->newest;
 }
 
-const struct view *history_view(const struct history *self, struct moment *at, size_t number) {
+const struct view *history_view(const struct history *self, struct history_cursor *cursor,
+                                size_t number) {
     /* It goes on from where the cursor is, if that is earlier in the same block, and otherwise from
      * the block's snapshot. */
-    const size_t begin = number - number % HISTORY_BLOCK;
+    const size_t begin = number - number % HISTORY_BLOCK_EVENTS;
     REQUIRE(number >= self->first && number <= self->count);
 
-    if (at->run != self->run || at->number < begin || at->number > number) {
-        *at = block_of(self, begin)->before;
-        at->view.state = &at->state;
+    if (cursor->history_id != self->id || cursor->number < begin || cursor->number > number) {
+        *cursor = block_of(self, begin)->before;
+        cursor->view.state = &cursor->state;
     }
 
-    while (at->number < number) {
-        const struct event *event = event_of(self, at->number++);
-        view_event(&at->view, event);
-        state_event(&at->state, event);
+    while (cursor->number < number) {
+        const struct event *event = event_of(self, cursor->number++);
+        view_on_event(&cursor->view, event);
+        state_apply_event(&cursor->state, event);
     }
 
-    return &at->view;
+    return &cursor->view;
 }
 
-size_t history_find(const struct history *self, unsigned wanted, size_t number,
+size_t history_find(const struct history *self, unsigned kinds, size_t number,
                     enum history_direction direction, struct event *out) {
     const bool forward = direction == HISTORY_FORWARD;
     if (number < self->first)
         number = self->first;
     while (forward ? number < self->count : number > self->first) {
         const size_t at = forward ? number : number - 1;
-        if ((block_of(self, at)->kinds & wanted) == 0) {
-            number = at - at % HISTORY_BLOCK + (forward ? HISTORY_BLOCK : 0);
+        if ((block_of(self, at)->kinds & kinds) == 0) {
+            number = at - at % HISTORY_BLOCK_EVENTS + (forward ? HISTORY_BLOCK_EVENTS : 0);
             continue;
         }
 
         const struct event *event = event_of(self, at);
-        if ((history_kind(event) & wanted) != 0) {
+        if ((history_kind(event) & kinds) != 0) {
             *out = *event;
             return at;
         }

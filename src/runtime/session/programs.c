@@ -34,7 +34,7 @@ static struct {
     atomic_bool by_seed; /* runs with `seed` have twins; otherwise the first run has */
     uint64_t seed;
     atomic_bool done; /* the first run has had its twins */
-} twins;
+} determinism_check;
 static char untrusted[PROGRAM_BYTES], trusted[PROGRAM_BYTES]; /* set before anything runs */
 
 /* ---- finding a program ------------------------------------------------------------------ */
@@ -66,21 +66,20 @@ bool programs_on_path(const char *word) {
 /* Copies the first word of a shell command into `word`.  Returns true if that is the plain name
  * of a program, and false if it is empty or shell syntax, which only the shell can judge. */
 static bool program_name(const char *command, char word[PATH_MAX]) {
-    static const char *const of_shell[] = {
-        "cd", "exec", "export", "if",    "while", "for",  ".",
-        ":",  "eval", "ulimit", "umask", "set",   "trap", "case"
-    };
-    struct text text = text_in(word, PATH_MAX);
+    static const char *const shell_builtins[] = { "cd",    "exec", "export", "if",   "while",
+                                                  "for",   ".",    ":",      "eval", "ulimit",
+                                                  "umask", "set",  "trap",   "case" };
+    struct text text = text_init(word, PATH_MAX);
     command += strspn(command, " \t\n");
     text_add_n(&text, command, strcspn(command, " \t\n"));
 
-    for (size_t i = 0; i < COUNT_OF(of_shell); i++) {
-        if (text_equal(word, of_shell[i]))
+    for (size_t i = 0; i < COUNT_OF(shell_builtins); i++) {
+        if (text_equal(word, shell_builtins[i]))
             return false;
     }
 
     /* The characters are those that a shell interprets. */
-    return text.length > 0 && !text.cut && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
+    return text.length > 0 && !text.truncated && strpbrk(word, "'\"\\$`=(){};&|<>*?[~!#") == NULL;
 }
 
 /* Is this program of the gallery written in C?  Those have a dot in their name; the others are
@@ -91,8 +90,8 @@ static bool is_c(const struct builtin *program) {
 
 /* Does this word name a Python file, rather than an option or anything else? */
 static bool is_python(const char *path) {
-    const char *ending = strrchr(path, '.');
-    return path[0] != '-' && ending != NULL && text_equal(ending, ".py");
+    const char *suffix = strrchr(path, '.');
+    return path[0] != '-' && suffix != NULL && text_equal(suffix, ".py");
 }
 
 /* Checks that a shell can run the file at this path.  If not, it returns ERR_USAGE, and *info
@@ -126,7 +125,7 @@ static enum err check_file(const char *path, struct err_info *info) {
 
 /* Refuses the bare name of a server.  It may be installed, but without a configuration
  * it forms no cluster, so the entry of a catalog was meant. */
-static enum err refuse_bare_server(const char *command, struct err_info *info) {
+static enum err reject_bare_server(const char *command, struct err_info *info) {
     const struct catalog_alias *alias = catalog_find_alias(command);
     if (alias == NULL || !alias->is_server)
         return ERR_NONE;
@@ -143,23 +142,23 @@ static const char *nearest_name(const char *word) {
 
     const char *names[40] = { "python3" };
     size_t count = 1;
-    for (int i = 0; i < gallery_count && count < COUNT_OF(names); i++)
-        names[count++] = gallery[i].name;
+    for (int i = 0; i < example_program_count && count < COUNT_OF(names); i++)
+        names[count++] = example_programs[i].name;
     for (int i = 0; catalog_entry(i) != NULL && count < COUNT_OF(names); i++)
         names[count++] = catalog_entry(i)->name;
 
     /* A longer word may be a part of an entry's title. */
-    const char *near = text_nearest(word, names, count);
-    for (int i = 0; catalog_entry(i) != NULL && near == NULL && strlen(word) > 4; i++) {
+    const char *nearest = text_closest_match(word, names, count);
+    for (int i = 0; catalog_entry(i) != NULL && nearest == NULL && strlen(word) > 4; i++) {
         if (strcasestr(catalog_entry(i)->title, word) != NULL)
-            near = catalog_entry(i)->name;
+            nearest = catalog_entry(i)->name;
     }
 
-    return near;
+    return nearest;
 }
 
 enum err programs_find(const char *command, struct err_info *info) {
-    const struct builtin *program = gallery_find(command);
+    const struct builtin *program = example_program_find(command);
     char word[PATH_MAX];
     if (program != NULL) {
         const char *tool = is_c(program) ? "cc" : "python3";
@@ -169,7 +168,7 @@ enum err programs_find(const char *command, struct err_info *info) {
                             tool);
     }
 
-    if (refuse_bare_server(command, info) != ERR_NONE)
+    if (reject_bare_server(command, info) != ERR_NONE)
         return ERR_USAGE;
     if (!program_name(command, word))
         return ERR_NONE;
@@ -180,7 +179,7 @@ enum err programs_find(const char *command, struct err_info *info) {
 
         /* This overwrites `word` with the second word.  If that names a Python file, it must
          * exist. */
-        const bool python = text_starts(word, "python") && program_name(script, word);
+        const bool python = text_starts_with(word, "python") && program_name(script, word);
         if (!python || !is_python(word) || access(word, F_OK) == 0)
             return ERR_NONE;
         return err_describe(info, ERR_USAGE, "there is no file `%s`", word);
@@ -192,25 +191,26 @@ enum err programs_find(const char *command, struct err_info *info) {
                             word);
 
     /* The nearest may be the word itself, if a catalog has it. */
-    const char *near = nearest_name(word);
-    if (near == NULL || text_equal(near, word))
+    const char *nearest = nearest_name(word);
+    if (nearest == NULL || text_equal(nearest, word))
         return err_describe(info, ERR_USAGE, "there is no program `%s`", word);
 
     return err_describe(info, ERR_USAGE, "there is no program `%s`; did you mean `%s`?%s", word,
-                        near, gallery_find(near) != NULL ? " (ringleader list nodes)" : "");
+                        nearest,
+                        example_program_find(nearest) != NULL ? " (ringleader list nodes)" : "");
 }
 
 /* ---- commands from traces --------------------------------------------------------------- */
 
-void programs_instead(const char *command) {
+void programs_set_trusted(const char *command) {
     text_copy(trusted, sizeof trusted, command);
 }
 
-void programs_from_trace(const char *command) {
+void programs_set_untrusted(const char *command) {
     text_copy(untrusted, sizeof untrusted, command);
 }
 
-enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
+enum err programs_reject_untrusted(const char *command, struct err_info *info) {
     if (!text_equal(command, untrusted) || text_equal(command, trusted))
         return ERR_NONE;
     return err_describe(info, ERR_USAGE,
@@ -220,7 +220,7 @@ enum err programs_refuse_untrusted(const char *command, struct err_info *info) {
 
 /* ---- starting --------------------------------------------------------------------------- */
 
-bool programs_assume_quiet(void) {
+bool programs_assume_idle_machine(void) {
     const char *value = getenv("RINGLEADER_ASSUME_QUIET");
     return value != NULL && value[0] != '\0' && !text_equal(value, "0");
 }
@@ -232,7 +232,7 @@ enum err programs_open(struct err_info *info) {
         folder = "/tmp";
     ENSURE(pthread_mutex_lock(&lock) == 0);
     if (programs_launcher.folder[0] == '\0') {
-        programs_launcher.assumes_quiet = programs_assume_quiet();
+        programs_launcher.assumes_idle_machine = programs_assume_idle_machine();
         err = launcher_open(&programs_launcher, folder, info);
     }
 
@@ -248,10 +248,10 @@ void programs_close(void) {
               PROCESS_EXIT_TIMEOUT_S);
 }
 
-enum err programs_unpack(const struct builtin *file, const char *ending, struct text *path,
+enum err programs_unpack(const struct builtin *file, const char *suffix, struct text *path,
                          struct err_info *info) {
     text_add(path, programs_launcher.folder);
-    text_addf(path, "/%s%s", file->name, ending);
+    text_addf(path, "/%s%s", file->name, suffix);
     ENSURE(pthread_mutex_lock(&lock) == 0);
     bool written = access(path->data, F_OK) == 0;
     if (!written)
@@ -269,23 +269,24 @@ enum err programs_unpack(const struct builtin *file, const char *ending, struct 
 
 enum err programs_prepare(const struct trace_header *header, char *command, struct err_info *info) {
     const char *named = header->programs.command;
-    const char *wanted = text_equal(named, untrusted) ? trusted : named;
+    const char *effective = text_equal(named, untrusted) ? trusted : named;
 
     /* The command comes from a trace, and the user has given none in its place. */
-    if (wanted[0] == '\0')
-        return programs_refuse_untrusted(named, info);
+    if (effective[0] == '\0')
+        return programs_reject_untrusted(named, info);
 
-    enum err err = programs_find(wanted, info);
+    enum err err = programs_find(effective, info);
     if (err == ERR_NONE)
         err = programs_open(info);
     if (err != ERR_NONE)
         return err;
 
-    const struct builtin *program = gallery_find(wanted);
+    const struct builtin *program = example_program_find(effective);
     if (program == NULL) { /* a simple command replaces the shell that starts it */
         char word[PATH_MAX];
-        const bool simple = program_name(wanted, word) && strpbrk(wanted, ";&|<>()`$\n") == NULL;
-        snprintf(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "", wanted);
+        const bool simple =
+            program_name(effective, word) && strpbrk(effective, ";&|<>()`$\n") == NULL;
+        snprintf(command, PROGRAM_COMMAND_BYTES, "%s%s", simple ? "exec " : "", effective);
         return ERR_NONE;
     }
 
@@ -293,7 +294,7 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
     /* The command begins with the example's name.  In the shell commands below, each compiler
      * writes to a file named by its shell's pid ($$), so no node runs a half-written program, and
      * -S spares Python the import of `site`. */
-    const char *arguments = wanted + strlen(name);
+    const char *arguments = effective + strlen(name);
     if (is_c(program)) { /* the first node compiles it; several may try at once, so without -O */
         snprintf(command, PROGRAM_COMMAND_BYTES,
                  "cd '%s' && { test -x '%s' || { cc -std=c11 -o $$ '%s.c' && mv $$ '%s'; }; } "
@@ -313,18 +314,19 @@ enum err programs_prepare(const struct trace_header *header, char *command, stru
 
 /* ---- twins ------------------------------------------------------------------------------ */
 
-bool programs_have_twins(uint64_t seed) {
-    return twins.by_seed ? seed == twins.seed : !atomic_exchange(&twins.done, true);
+bool programs_claim_determinism_check(uint64_t seed) {
+    return determinism_check.by_seed ? seed == determinism_check.seed
+                                     : !atomic_exchange(&determinism_check.done, true);
 }
 
-void programs_first_seed(uint64_t seed) {
-    twins.by_seed = true;
-    twins.seed = seed;
+void programs_set_determinism_seed(uint64_t seed) {
+    determinism_check.by_seed = true;
+    determinism_check.seed = seed;
 }
 
-void programs_end_twins(uint64_t seed) {
-    if (!twins.by_seed || seed != twins.seed)
+void programs_end_determinism_check(uint64_t seed) {
+    if (!determinism_check.by_seed || seed != determinism_check.seed)
         return;
-    twins.done = true; /* first, so that no other run takes itself for the first */
-    twins.by_seed = false;
+    determinism_check.done = true; /* first, so that no other run takes itself for the first */
+    determinism_check.by_seed = false;
 }

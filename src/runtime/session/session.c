@@ -43,7 +43,7 @@
 /* Turns a failed write of the trace into the session's error, unless it has one.  A closed pipe
  * ends the run quietly; a full disk is an error. */
 static void check_trace(struct session *self) {
-    const int failure = self->trace.failure;
+    const int failure = self->trace.write_errno;
     if (failure == 0 || self->err != ERR_NONE)
         return;
     self->err = err_describe(&self->info, failure == EPIPE ? ERR_PIPE_CLOSED : ERR_WRITE,
@@ -64,15 +64,15 @@ static void on_event(struct event_sink *sink, const struct event *event) {
         self->pending[self->pending_count++] = *event;
     }
 
-    if (self->to != NULL)
-        self->to->put(self->to, event);
+    if (self->observer != NULL)
+        self->observer->put(self->observer, event);
 }
 
 /* Notes what a command that is carried out now means for the end of the run. */
-static void note_command(struct session *self, const struct command *command) {
+static void record_command(struct session *self, const struct command *command) {
     if (command_disturbs(command))
-        self->faulted_us = self->now_us;
-    if (command->kind == COMMAND_OWN && command->own_info == self->awaited_command)
+        self->last_fault_us = self->now_us;
+    if (command->kind == COMMAND_CUSTOM && command->custom_info == self->awaited_command)
         self->awaited_command = NULL;
 }
 
@@ -90,64 +90,65 @@ static inline void check_event(struct session *self, const struct event *event) 
     }
 
     if (event->kind == EVENT_COMMAND)
-        note_command(self, &event->command);
+        record_command(self, &event->command);
     if (self->observes_last_fault)
         observation_event(&self->observation, &self->monitor.state, event);
 }
 
 /* Like check_event(); the players see the state before and after. */
-static void fold(struct session *self, const struct event *event) {
-    player_time(&self->player, event->t_us);
+static void process_event(struct session *self, const struct event *event) {
+    runner_on_time(&self->runner, event->t_us);
     for (int i = 0; i < self->expect_count; i++)
-        player_time(&self->expect[i].player, event->t_us);
+        runner_on_time(&self->expect[i].runner, event->t_us);
 
     check_event(self, event);
 
-    player_event(&self->player, event);
+    runner_on_event(&self->runner, event);
     for (int i = 0; i < self->expect_count; i++)
-        player_event(&self->expect[i].player, event);
+        runner_on_event(&self->expect[i].runner, event);
 }
 
 /* ---- playing a scenario ----------------------------------------------------------------- */
 
 /* Starts the main player on this scenario, or on none if it is NULL.  The monitor learns which
  * violations and exits the scenario expects. */
-static void begin_playing(struct session *self, const struct scenario *scenario) {
+static void start_scenario(struct session *self, const struct scenario *scenario) {
     /* With no lines, the player is done at once. */
-    player_begin(&self->player, NULL, 0, &self->monitor.state, self->now_us);
+    runner_start(&self->runner, NULL, 0, &self->monitor.state, self->now_us);
     if (scenario == NULL)
         return;
 
-    player_begin(&self->player, scenario->line, scenario->count, &self->monitor.state,
+    runner_start(&self->runner, scenario->line, scenario->count, &self->monitor.state,
                  self->now_us);
-    self->monitor.expected |= scenario_expected(scenario, self->header.subject);
-    self->monitor.may_end = set_or(self->monitor.may_end, scenario_may_end(scenario));
+    self->monitor.expected_violations |=
+        scenario_expected_violations(scenario, self->header.subject);
+    self->monitor.may_exit = set_union(self->monitor.may_exit, scenario_expected_exits(scenario));
 }
 
 /* Makes an EXPECT event of a player's result, and feeds it into the run. */
-static void report_expectation(struct session *self, const struct player_action *result) {
+static void report_expectation(struct session *self, const struct runner_action *result) {
     struct event event;
     make_event(&event, self->now_us, EVENT_EXPECT, NODE_NONE);
-    event.met = result->met;
-    event.unplayed = result->unplayed;
+    event.met = result->is_met;
+    event.is_unexecuted = result->is_unexecuted;
     event.scenario_line = result->line;
     memcpy(event.statement, result->text, sizeof event.statement);
 
     /* Only in real time can a busy machine be to blame. */
-    if (!result->met && self->header.engine == ENGINE_THREADS) {
-        event.span_from_us = result->span.from_us;
-        event.span_until_us = result->span.until_us;
-        event.lacks_leader = result->span.lacks_leader;
+    if (!result->is_met && self->header.engine == ENGINE_THREADS) {
+        event.span_from_us = result->interval.from_us;
+        event.span_until_us = result->interval.until_us;
+        event.is_leaderless = result->interval.needs_leader;
     }
 
-    fold(self, &event);
+    process_event(self, &event);
 }
 
 /* Gives a copy of this `expect` line a background player, which starts now.  Returns that
  * player, or NULL if all slots are in use. */
-static struct player *open_expect(struct session *self, const struct scenario_line *line) {
+static struct runner *open_expect(struct session *self, const struct scenario_line *line) {
     int slot = 0;
-    while (slot < self->expect_count && self->expect[slot].player.count > 0)
+    while (slot < self->expect_count && self->expect[slot].runner.count > 0)
         slot++;
     if (slot == SESSION_EXPECTS_MAX)
         return NULL;
@@ -158,48 +159,48 @@ static struct player *open_expect(struct session *self, const struct scenario_li
     expect->line = *line;
 
     /* Its time becomes "+0", so that it is due at once. */
-    expect->line.relative = true;
+    expect->line.is_relative = true;
     expect->line.time = (struct duration){ .amount = 0 };
-    player_begin(&expect->player, &expect->line, 1, &self->monitor.state, self->now_us);
+    runner_start(&expect->runner, &expect->line, 1, &self->monitor.state, self->now_us);
 
     /* Otherwise it would ask for yet another player for the same line. */
-    expect->player.in_background = true;
+    expect->runner.in_background = true;
 
     /* In a line of the scenario, `others` and the like mean what they mean in the lines around it.
      */
     if (line->line > 0)
-        expect->player.watch.anchor = self->player.watch.anchor;
-    return &expect->player;
+        expect->runner.watch.anchor = self->runner.watch.anchor;
+    return &expect->runner;
 }
 
 /* Does what the player asks for now, until it waits or has a result.  Lowers *until_us to when
  * it must be asked again.  Returns false if it has played all its lines. */
-static bool run_player(struct session *self, struct player *player, int64_t *until_us) {
-    struct player_action action;
+static bool advance_runner(struct session *self, struct runner *runner, int64_t *until_us) {
+    struct runner_action action;
     for (;;) {
-        player_next(player, self->now_us, &action);
-        if (action.kind == PLAYER_SUBMIT)
+        runner_next(runner, self->now_us, &action);
+        if (action.kind == RUNNER_SUBMIT)
             engine_submit(&self->engine, action.command, action.command_count);
         /* Go on after a submission, and after a line has got its background player. */
-        else if (action.kind != PLAYER_BACKGROUND || open_expect(self, action.background) == NULL)
+        else if (action.kind != RUNNER_BACKGROUND || open_expect(self, action.background) == NULL)
             break;
     }
 
-    if (action.kind == PLAYER_DONE)
+    if (action.kind == RUNNER_DONE)
         return false;
-    if (action.kind == PLAYER_WAIT) {
+    if (action.kind == RUNNER_WAIT) {
         *until_us = time_min(*until_us, action.until_us);
         return true;
     }
 
     /* There was no slot for the expectation, so it counts as failed. */
-    if (action.kind == PLAYER_BACKGROUND) {
-        struct text text = text_in(action.text, sizeof action.text);
+    if (action.kind == RUNNER_BACKGROUND) {
+        struct text text = text_init(action.text, sizeof action.text);
         statement_print(&action.background->statement, &text);
         text_add(&text, " (too many expectations are open)");
         action.line = action.background->line;
-        action.met = action.unplayed = false;
-        action.span = (struct condition_span){ 0 };
+        action.is_met = action.is_unexecuted = false;
+        action.interval = (struct condition_interval){ 0 };
     }
 
     report_expectation(self, &action);
@@ -213,15 +214,15 @@ static bool run_player(struct session *self, struct player *player, int64_t *unt
 /* May the run give up in the line that is being played?  A limit that the user has written is
  * honoured.  A built-in scenario counts in P, which for slow nodes makes half an hour; its
  * `within` is kept only if it is short, and has yet to decide whether the run fails. */
-static bool line_may_give_up(const struct session *self) {
+static bool line_may_time_out(const struct session *self) {
     const bool is_built_in = self->scenario != NULL && self->scenario->is_built_in;
-    switch (player_limit(&self->player)) {
+    switch (runner_wait_limit(&self->runner)) {
     case LIMIT_FIXED:
         return false;
-    case LIMIT_PATIENCE:
+    case LIMIT_WAIT_TIMEOUT:
         return true;
     case LIMIT_WITHIN:
-        return is_built_in && self->monitor.verdict.exit != EXIT_HOLDS;
+        return is_built_in && self->monitor.verdict.exit != EXIT_PASS;
     case LIMIT_LONG_WITHIN:
         return is_built_in;
     }
@@ -232,49 +233,51 @@ static bool line_may_give_up(const struct session *self) {
 /* Does a run whose scenario is over still need a leader, for a result or because it settles? */
 static bool end_needs_leader(const struct session *self) {
     const struct state *state = &self->monitor.state;
-    const struct unfinished unfinished = session_unfinished(self);
-    const bool lacks_result = unfinished.result != NULL && unfinished.needs_leader;
-    return !set_is_empty(state_awake(state)) && (lacks_result || self->settles);
+    const struct pending_work unfinished = session_pending_work(self);
+    const bool is_result_missing = unfinished.result != NULL && unfinished.needs_leader;
+    return !set_is_empty(state_running(state)) && (is_result_missing || self->waits_for_leader);
 }
 
 /* Returns when the run stops waiting for a single leader, or TIME_NEVER. */
 static int64_t leader_deadline_us(const struct session *self) {
-    const int64_t since_us = session_unsettled_us(self);
+    const int64_t since_us = session_unstable_since_us(self);
     if (since_us == TIME_NEVER)
         return TIME_NEVER;
 
-    const int64_t patience_us = self->monitor.state.patience_us;
-    if (self->over_us == TIME_NEVER)
-        return line_may_give_up(self) ? since_us + patience_us : TIME_NEVER;
+    const int64_t timeout_us = self->monitor.state.wait_timeout_us;
+    if (self->scenario_end_us == TIME_NEVER)
+        return line_may_time_out(self) ? since_us + timeout_us : TIME_NEVER;
     if (!end_needs_leader(self))
         return TIME_NEVER;
 
     /* Leaders that come and go must not keep the run going. */
-    const int64_t last_us = session_unfinished(self).needs_leader
-                                ? monitor_open_us(&self->monitor, self->over_us)
-                                : self->over_us + patience_us;
-    return time_min(since_us + patience_us, last_us);
+    const int64_t last_us = session_pending_work(self).needs_leader
+                                ? monitor_pending_until_us(&self->monitor, self->scenario_end_us)
+                                : self->scenario_end_us + timeout_us;
+    return time_min(since_us + timeout_us, last_us);
 }
 
-int64_t session_give_up_us(const struct session *self) {
-    if (self->interactive || self->recorded || self->gives_up)
+int64_t session_deadline_us(const struct session *self) {
+    if (self->interactive || self->recorded || self->has_timed_out)
         return TIME_NEVER;
     return time_min(leader_deadline_us(self), session_command_deadline_us(self));
 }
 
 int64_t session_end_us(const struct session *self) {
-    const int64_t give_up_us = session_give_up_us(self);
-    return give_up_us != TIME_NEVER ? give_up_us : monitor_open_us(&self->monitor, self->over_us);
+    const int64_t deadline_us = session_deadline_us(self);
+    return deadline_us != TIME_NEVER
+               ? deadline_us
+               : monitor_pending_until_us(&self->monitor, self->scenario_end_us);
 }
 
 /* Drops the rest of the scenario, and says why in a note, which the verdict repeats. */
-static void give_up(struct session *self) {
+static void time_out(struct session *self) {
     struct command note = { .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP };
-    struct text text = text_in(note.note, sizeof note.note);
+    struct text text = text_init(note.note, sizeof note.note);
     session_describe_timeout(self, &text);
 
     engine_submit(&self->engine, &note, 1);
-    self->gives_up = true;
+    self->has_timed_out = true;
 
     /* What was to hold for longer has neither held nor failed. */
     self->expect_count = 0;
@@ -282,7 +285,7 @@ static void give_up(struct session *self) {
 
 /* ---- the end ---------------------------------------------------------------------------- */
 
-int64_t session_observed_us(const struct session *self) {
+int64_t session_observation_end_us(const struct session *self) {
     return observation_end_us(&self->observation, self->monitor.verdict.exit == EXIT_VIOLATED);
 }
 
@@ -290,23 +293,24 @@ static bool has_explicit_end(const struct session *self) {
     return self->scenario != NULL && scenario_has_end(self->scenario, self->header.subject);
 }
 
-static void submit_own(struct session *self, const struct command_info *info, struct node_set who) {
-    const struct command command = { .kind = COMMAND_OWN, .own_info = info, .who = who };
+static void submit_subject_command(struct session *self, const struct command_info *info,
+                                   struct node_set nodes) {
+    const struct command command = { .kind = COMMAND_CUSTOM, .custom_info = info, .nodes = nodes };
     self->awaited_command = info;
     engine_submit(&self->engine, &command, 1);
 }
 
 static void submit_last_commands(struct session *self) {
     const struct state *state = &self->monitor.state;
-    const struct unfinished unfinished = session_unfinished(self);
+    const struct pending_work unfinished = session_pending_work(self);
     const struct node_set members = set_minus(
-        set_all(state->elect.nodes), condition_in_expected_role(&self->player.watch, state));
+        set_all(state->elect.nodes), condition_in_expected_role(&self->runner.watch, state));
 
-    if (unfinished.member_check != NULL && !self->skips_member_check && !self->gives_up &&
+    if (unfinished.member_check != NULL && !self->skips_member_check && !self->has_timed_out &&
         !set_is_empty(members))
-        submit_own(self, unfinished.member_check, members);
+        submit_subject_command(self, unfinished.member_check, members);
     if (unfinished.last_command != NULL)
-        submit_own(self, unfinished.last_command, SET_EMPTY);
+        submit_subject_command(self, unfinished.last_command, SET_EMPTY);
 }
 
 /* Ends a run whose scenario is over, one step for each call: the subject gets its last
@@ -314,10 +318,10 @@ static void submit_last_commands(struct session *self) {
  * stops.  Returns until when the engine may run before the next call. */
 static int64_t wind_down(struct session *self) {
     /* On the first call, note when the scenario was over. */
-    if (self->over_us == TIME_NEVER) {
-        self->over_us = self->now_us;
-        self->monitor.verdict.is_cut_short =
-            !self->gives_up && self->now_us < session_observed_us(self);
+    if (self->scenario_end_us == TIME_NEVER) {
+        self->scenario_end_us = self->now_us;
+        self->monitor.verdict.ended_early =
+            !self->has_timed_out && self->now_us < session_observation_end_us(self);
         if (!self->recorded)
             submit_last_commands(self);
     }
@@ -325,27 +329,28 @@ static int64_t wind_down(struct session *self) {
     if (self->awaited_command != NULL)
         return TIME_NEVER; /* that command's event comes next */
 
-    if (self->now_us >= session_give_up_us(self))
-        give_up(self);
-    if (self->gives_up && self->monitor.gave_up[0] == '\0')
+    if (self->now_us >= session_deadline_us(self))
+        time_out(self);
+    if (self->has_timed_out && self->monitor.gave_up[0] == '\0')
         return TIME_NEVER; /* that note's event comes next */
-    if (session_give_up_us(self) != TIME_NEVER)
-        return session_give_up_us(self);
+    if (session_deadline_us(self) != TIME_NEVER)
+        return session_deadline_us(self);
 
-    /* The run must go on until this time to decide what was open at over_us, such as two nodes
-     * that had just begun to lead. */
-    const int64_t open_us = monitor_open_us(&self->monitor, self->over_us);
-    if (self->now_us <= open_us)
-        return open_us + 1;
+    /* The run must go on until this time to decide what was open at scenario_end_us, such as two
+     * nodes that had just begun to lead. */
+    const int64_t undecided_until_us =
+        monitor_pending_until_us(&self->monitor, self->scenario_end_us);
+    if (self->now_us <= undecided_until_us)
+        return undecided_until_us + 1;
 
     /* What had to hold to the end has held. */
     for (int i = 0; i < self->expect_count; i++) {
-        struct player *expect = &self->expect[i].player;
-        struct player_action result;
+        struct runner *expect = &self->expect[i].runner;
+        struct runner_action result;
         if (expect->count == 0)
             continue;
 
-        player_end(expect, self->over_us, self->now_us, &result);
+        runner_finish(expect, self->scenario_end_us, self->now_us, &result);
         expect->count = 0;
         expect->index = 0;
         report_expectation(self, &result);
@@ -356,81 +361,86 @@ static int64_t wind_down(struct session *self) {
     return TIME_NEVER;
 }
 
-/* Runs all players, and winds the run down once they are done, self->for_us is over and the last
- * fault has been observed.  Returns until when the engine may run. */
-static int64_t play(struct session *self) {
+/* Runs all players, and winds the run down once they are done, self->min_duration_us is over and
+ * the last fault has been observed.  Returns until when the engine may run. */
+static int64_t advance_scenario(struct session *self) {
     const struct state *state = &self->monitor.state;
     int64_t until_us = TIME_NEVER;
 
-    if (!self->interactive && !state_is_ready(state) && state->broken[PROPERTY_N1] > 0)
+    if (!self->interactive && !state_is_ready(state) &&
+        state->violation_counts[PROPERTY_NODE_PROTOCOL] > 0)
         session_end(self); /* a node has failed (N1), so the cluster will never be ready */
     if (self->engine.stopped)
         return TIME_NEVER;
 
-    if (self->gives_up)
+    if (self->has_timed_out)
         return wind_down(self);
 
     /* A player with a reader waits for Enter between the pages of a lesson. */
-    self->player.reader = self->interactive;
-    bool plays = run_player(self, &self->player, &until_us);
+    self->runner.is_interactive = self->interactive;
+    bool is_running = advance_runner(self, &self->runner, &until_us);
 
     /* Stop at the first result, so that it is handed out before any other player acts. */
     for (int i = 0; i < self->expect_count && self->pending_count == 0; i++) {
-        struct player *expect = &self->expect[i].player;
-        if (!run_player(self, expect, &until_us)) {
+        struct runner *expect = &self->expect[i].runner;
+        if (!advance_runner(self, expect, &until_us)) {
             expect->count = 0;
             expect->index = 0;
         }
 
         /* The run goes on while a result is to be handed out, or an expectation with an end is
          * open. */
-        plays |= self->pending_count > 0 ||
-                 (expect->count > 0 && !condition_is_endless(&expect->line->statement.condition));
+        is_running |=
+            self->pending_count > 0 ||
+            (expect->count > 0 && !condition_is_endless(&expect->lines->statement.condition));
     }
 
     /* What nodes still carry out belongs to the scenario. */
-    if (!plays && !self->recorded)
-        plays = !set_is_empty(session_unfinished(self).busy);
+    if (!is_running && !self->recorded)
+        is_running = !set_is_empty(session_pending_work(self).busy);
 
-    if (plays && self->pending_count == 0 && self->now_us >= session_give_up_us(self)) {
-        give_up(self);
+    if (is_running && self->pending_count == 0 && self->now_us >= session_deadline_us(self)) {
+        time_out(self);
         return wind_down(self);
     }
 
-    if (plays || self->interactive)
-        return time_min(until_us, time_max(session_give_up_us(self), self->now_us));
+    if (is_running || self->interactive)
+        return time_min(until_us, time_max(session_deadline_us(self), self->now_us));
 
-    int64_t end_us = self->for_us;
-    if (self->over_us == TIME_NEVER && !has_explicit_end(self))
-        end_us = time_max(end_us, session_observed_us(self));
+    int64_t end_us = self->min_duration_us;
+    if (self->scenario_end_us == TIME_NEVER && !has_explicit_end(self))
+        end_us = time_max(end_us, session_observation_end_us(self));
     return self->now_us < end_us ? end_us : wind_down(self);
 }
 
-bool session_play(struct session *self, const struct scenario *scenario, struct err_info *why) {
+bool session_set_scenario(struct session *self, const struct scenario *scenario,
+                          struct err_info *info) {
     struct statement_error error;
     REQUIRE(scenario == NULL || !self->recorded);
 
-    if (scenario != NULL && scenario_suits(scenario, &self->header, &error, 1) > 0)
-        return err_describe(why, false, "%s:%u:%u: %s", scenario->header.name, error.line,
+    if (scenario != NULL && scenario_validate(scenario, &self->header, &error, 1) > 0)
+        return err_describe(info, false, "%s:%u:%u: %s", scenario->header.name, error.line,
                             error.column, error.message);
 
-    begin_playing(self, scenario);
+    start_scenario(self, scenario);
     return true;
 }
 
-bool session_expect(struct session *self, const struct statement *statement, struct err_info *why) {
+bool session_expect(struct session *self, const struct statement *statement,
+                    struct err_info *info) {
     REQUIRE(statement->kind == STATEMENT_EXPECT && !self->recorded);
 
-    struct player *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
+    struct runner *expect = open_expect(self, &(struct scenario_line){ .statement = *statement });
     if (expect == NULL)
-        return err_describe(why, false, "too many expectations are open: wait for one of them");
+        return err_describe(info, false, "too many expectations are open: wait for one of them");
 
     /* Asked by hand, it is about the whole run: outages count from time 0, and the longest so far
      * is taken over.  Then the monitor learns which violations and exits are asked for. */
-    condition_forget_outages(&expect->watch, 0);
-    expect->watch.outage = self->monitor.state.availability.longest_down;
-    self->monitor.expected |= condition_expected(&statement->condition);
-    self->monitor.may_end = set_or(self->monitor.may_end, condition_may_end(&statement->condition));
+    condition_reset_outages(&expect->watch, 0);
+    expect->watch.outage = self->monitor.state.availability.longest_outage;
+    self->monitor.expected_violations |= condition_expected_violations(&statement->condition);
+    self->monitor.may_exit =
+        set_union(self->monitor.may_exit, condition_expected_exits(&statement->condition));
     return true;
 }
 
@@ -438,7 +448,7 @@ void session_add_expectation(struct session *self, const char *text, bool is_met
     REQUIRE(self->pending_next == self->pending_count);
     self->pending_next = self->pending_count = 0;
 
-    struct player_action result = { .met = is_met };
+    struct runner_action result = { .is_met = is_met };
     text_copy(result.text, sizeof result.text, text);
     report_expectation(self, &result);
 }
@@ -450,9 +460,9 @@ enum err session_open(struct session *self, const struct session_options *option
     self->sink.put = on_event;
     self->scenario = options->scenario;
     self->until_us = TIME_NEVER;
-    self->over_us = TIME_NEVER;
-    self->for_us = options->for_us;
-    self->settles = options->settles;
+    self->scenario_end_us = TIME_NEVER;
+    self->min_duration_us = options->min_duration_us;
+    self->waits_for_leader = options->waits_for_leader;
     self->skips_member_check = options->skips_member_check;
     self->observes_last_fault = options->observes_last_fault;
     self->interactive = options->interactive;
@@ -473,11 +483,11 @@ enum err session_open(struct session *self, const struct session_options *option
     }
 
     monitor_init(&self->monitor, &self->header, &self->sink);
-    begin_playing(self, self->scenario);
+    start_scenario(self, self->scenario);
     return ERR_NONE;
 }
 
-void session_write(struct session *self, FILE *file) {
+void session_write_trace(struct session *self, FILE *file) {
     self->file = file;
     trace_file_begin(&self->trace, &self->header, file);
     check_trace(self);
@@ -491,14 +501,14 @@ void session_count_unreached(struct session *self) {
         return;
     }
 
-    int count = player_undecided(&self->player);
+    int count = runner_pending_expectations(&self->runner);
 
     /* When a person ends a run whose scenario is over, what had to hold to the end has held. */
-    const bool is_over = self->interactive && count == 0;
+    const bool has_scenario_ended = self->interactive && count == 0;
     for (int i = 0; i < self->expect_count; i++) {
         const struct session_expect *expect = &self->expect[i];
-        if (!is_over || !condition_is_endless(&expect->line.statement.condition))
-            count += player_undecided(&expect->player);
+        if (!has_scenario_ended || !condition_is_endless(&expect->line.statement.condition))
+            count += runner_pending_expectations(&expect->runner);
     }
 
     *unreached = (uint64_t)count;
@@ -506,34 +516,34 @@ void session_count_unreached(struct session *self) {
 
 /* Ends the session after the engine's last answer, END or FAILED, and returns that answer.  The
  * verdict is written; an error sets its exit code only if nothing else has. */
-static enum engine_answer finish(struct session *self, enum engine_answer answer) {
+static enum engine_status finish(struct session *self, enum engine_status status) {
     struct trace_verdict *verdict = &self->monitor.verdict;
     self->ended = true;
     session_count_unreached(self);
     if (self->err == ERR_NONE) {
-        if (answer == ENGINE_FAILED)
+        if (status == ENGINE_FAILED)
             self->err = self->engine.err;
         self->info = self->engine.info;
     }
 
-    if (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE)
+    if (verdict->exit == EXIT_PASS || verdict->exit == EXIT_INCONCLUSIVE)
         verdict->exit = exit_code_worse(verdict->exit, err_exit_code(self->err));
     if (self->now_us > self->monitor.state.now_us)
         verdict->end_us = self->now_us;
 
     trace_file_end(&self->trace, verdict);
     check_trace(self);
-    return answer;
+    return status;
 }
 
 /* Keeps the words about the current wait fresh, for the line on stderr that tells of a long one. */
-static void renew_waiting(struct session *self) {
+static void update_progress(struct session *self) {
     struct session_wait wait;
     if (self->interactive || self->engine.cluster == NULL ||
-        sys_real_ns() - self->waiting_seen_ns < 100 * NS_PER_MS)
+        sys_real_ns() - self->waiting_updated_ns < 100 * NS_PER_MS)
         return;
 
-    self->waiting_seen_ns = sys_real_ns();
+    self->waiting_updated_ns = sys_real_ns();
     const bool waits = session_wait(self, &wait);
     if (!waits || wait.since_us != self->waiting_since_us)
         waiting_end(&self->waiting);
@@ -545,12 +555,12 @@ static void renew_waiting(struct session *self) {
     const int64_t span_us = time_max(wait.until_us, wait.since_us) - wait.since_us;
     const int64_t limit_us = wait.until_us == TIME_NEVER ? TIME_NEVER : span_us / permille * 1000;
     if (self->waiting.slot == 0)
-        self->waiting = waiting_begin(wait.what, limit_us);
-    waiting_update(self->waiting, wait.what, limit_us, wait.is_urgent);
+        self->waiting = waiting_begin(wait.description, limit_us);
+    waiting_update(self->waiting, wait.description, limit_us, wait.is_urgent);
     self->waiting_since_us = wait.since_us;
 }
 
-enum engine_answer session_next(struct session *self, enum engine_wait wait, struct event *out) {
+enum engine_status session_next(struct session *self, enum engine_wait wait, struct event *out) {
     while (self->pending_next == self->pending_count) {
         self->pending_next = 0;
         self->pending_count = 0;
@@ -564,31 +574,31 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
 
         /* A missed deadline is told when it passes, even if nothing else happens then. */
         const int64_t due_us =
-            self->recorded ? TIME_NEVER : monitor_time(&self->monitor, self->now_us);
+            self->recorded ? TIME_NEVER : monitor_check_deadlines(&self->monitor, self->now_us);
         if (self->pending_count > 0)
             continue;
 
-        const int64_t played_us = time_min(play(self), due_us);
-        const int64_t until_us = time_min(played_us, self->until_us);
+        const int64_t scenario_until_us = time_min(advance_scenario(self), due_us);
+        const int64_t until_us = time_min(scenario_until_us, self->until_us);
         if (self->pending_count > 0)
             continue;
 
-        renew_waiting(self);
+        update_progress(self);
 
         /* Read first: if no event is left afterwards, time has come at least this far. */
         const int64_t present_us = self->interactive ? engine_now_us(&self->engine) : 0;
-        const enum engine_answer answer = engine_next(&self->engine, until_us, wait, out);
+        const enum engine_status status = engine_next(&self->engine, until_us, wait, out);
 
-        switch (answer) {
+        switch (status) {
         case ENGINE_EVENT:
-            fold(self, out);
+            process_event(self, out);
             break;
         case ENGINE_TIME:
             self->now_us = time_max(self->now_us, until_us);
 
             /* The caller's limit is reported.  That of a player or of the monitor only means that
              * it must be asked again. */
-            if (until_us < played_us)
+            if (until_us < scenario_until_us)
                 return ENGINE_TIME;
             break;
         case ENGINE_IDLE:
@@ -601,7 +611,7 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
             return ENGINE_IDLE;
         case ENGINE_END:
         case ENGINE_FAILED:
-            return finish(self, answer);
+            return finish(self, status);
         }
     }
 
@@ -609,8 +619,8 @@ enum engine_answer session_next(struct session *self, enum engine_wait wait, str
 
     /* No line must say that we still wait for an expectation whose result has been told. */
     if (out->kind == EVENT_EXPECT && !self->ended) {
-        self->waiting_seen_ns = 0;
-        renew_waiting(self);
+        self->waiting_updated_ns = 0;
+        update_progress(self);
     }
 
     return ENGINE_EVENT;
@@ -629,11 +639,10 @@ static void on_streamed(struct event_sink *sink, const struct event *event) {
     stream->after->put(stream->after, event);
 }
 
-/* Is it a simulation in which play() has nothing to do before for_us? */
+/* Is it a simulation in which advance_scenario() has nothing to do before min_duration_us? */
 static bool can_stream(const struct session *self) {
     return self->engine.sim != NULL && !self->engine.paced && self->err == ERR_NONE &&
-           self->player.count == 0 && self->expect_count == 0 &&
-           !self->header.subject->has_start_up;
+           self->runner.count == 0 && self->expect_count == 0 && !self->header.subject->has_startup;
 }
 
 bool session_stream_step(struct session *self, struct event_sink *after) {
@@ -641,11 +650,11 @@ bool session_stream_step(struct session *self, struct event_sink *after) {
         return false;
 
     self->pending_next = self->pending_count = 0;
-    const int64_t due_us = monitor_time(&self->monitor, self->now_us);
+    const int64_t due_us = monitor_check_deadlines(&self->monitor, self->now_us);
     if (self->pending_count > 0)
         return false;
 
-    const int64_t before_us = time_min(due_us, time_min(self->until_us, self->for_us));
+    const int64_t before_us = time_min(due_us, time_min(self->until_us, self->min_duration_us));
     struct stream stream = { { on_streamed }, self, after };
     self->is_streaming = true;
     const bool has_stepped = engine_stream_step(&self->engine, before_us, &stream.sink);
@@ -655,7 +664,7 @@ bool session_stream_step(struct session *self, struct event_sink *after) {
 
 void session_end_by_signal(struct session *self, int signal) {
     struct trace_verdict *verdict = &self->monitor.verdict;
-    if (signal != 0 && (verdict->exit == EXIT_HOLDS || verdict->exit == EXIT_INCONCLUSIVE))
+    if (signal != 0 && (verdict->exit == EXIT_PASS || verdict->exit == EXIT_INCONCLUSIVE))
         verdict->exit = EXIT_SIGNAL_BASE + signal;
 
     engine_stop(&self->engine, ENGINE_CUT_SHORT);

@@ -1,6 +1,6 @@
 /* Loads scenarios, and turns settings into the header of a run, which is all that describes it.
  *
- * `over` is the settings of the command line, which override a scenario's. */
+ * `overrides` is the settings of the command line, which override a scenario's. */
 #include "runtime/session/setup.h"
 
 #include <errno.h>
@@ -49,16 +49,16 @@ enum { LOADED_BYTES = SCENARIO_BYTES_MAX + 1 };
 
 int exit_code_report(enum err err, const struct err_info *info) {
     if (err == ERR_NONE || err == ERR_PIPE_CLOSED)
-        return EXIT_HOLDS;
+        return EXIT_PASS;
 
-    const bool explained = info != NULL && info->text[0] != '\0';
+    const bool has_message = info != NULL && info->text[0] != '\0';
     fputs("ringleader: ", stderr);
-    print_lines(stderr, explained ? info->text : err_text(err));
+    print_lines(stderr, has_message ? info->text : err_text(err));
     fputs("\n", stderr);
     return err_exit_code(err);
 }
 
-int setup_refuse(const char *format, ...) {
+int setup_usage_error(const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
     fputs("ringleader: ", stderr);
@@ -71,21 +71,21 @@ int setup_refuse(const char *format, ...) {
 /* Empties the diagnostics, and names the file that further ones are about. */
 static void clear(struct diagnostics *self, const char *source) {
     self->source = source != NULL && text_equal(source, "-") ? "stdin" : source;
-    self->exit = EXIT_HOLDS;
+    self->exit = EXIT_PASS;
     self->lines[0] = '\0';
 }
 
 void diagnostics_add(struct diagnostics *self, int exit, uint32_t line, uint32_t column,
                      const char *message) {
-    const char *place = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
+    const char *location = line > 0 ? text_temp("%s:%u:%u: ", self->source, line, column) : "";
     const size_t length = strlen(self->lines);
     (void)text_format(self->lines + length, sizeof self->lines - length, "%s%s%s\n",
-                      line > 0 ? place : "ringleader: ", exit == EXIT_HOLDS ? "warning: " : "",
+                      line > 0 ? location : "ringleader: ", exit == EXIT_PASS ? "warning: " : "",
                       message);
-    if (self->exit != EXIT_HOLDS)
+    if (self->exit != EXIT_PASS)
         return;
 
-    err_info_describe(&self->first, "%s%s", place, message);
+    err_info_set(&self->first, "%s%s", location, message);
     self->exit = exit;
 }
 
@@ -104,11 +104,11 @@ int diagnostics_print(const struct diagnostics *self) {
 
 /* Do the settings run nothing but the built-in election or a program of the gallery?  A file is
  * untrusted: it may not choose a command, an argument or another subject. */
-static bool is_of_gallery(const struct settings *settings) {
-    const struct builtin *program = gallery_find(settings->programs.command);
+static bool runs_only_builtins(const struct settings *settings) {
+    const struct builtin *program = example_program_find(settings->programs.command);
 
     /* Among these are shell commands. */
-    if ((settings->given & settings_of_command_line()) != 0)
+    if ((settings->specified & settings_command_line_only()) != 0)
         return false;
     if (!settings_have_command(settings))
         return true;
@@ -118,21 +118,21 @@ static bool is_of_gallery(const struct settings *settings) {
 /* Adds an error if the scenario's `program` or `beside` line would run anything that a file may
  * not choose.  `beside` has the settings or the program of a second run; its line is 0 if there
  * is none. */
-static void check_gallery(const struct scenario *scenario, struct diagnostics *diagnostics) {
+static void check_only_builtins(const struct scenario *scenario, struct diagnostics *diagnostics) {
     struct settings second;
     struct statement_error error;
-    const uint32_t line = scenario->beside_line, column = scenario->beside_column;
-    if (!is_of_gallery(&scenario->header))
+    const uint32_t line = scenario->comparison_line, column = scenario->comparison_column;
+    if (!runs_only_builtins(&scenario->header))
         diagnostics_add(diagnostics, EXIT_USAGE, scenario->header.line[SETTING_PROGRAM],
-                        scenario->program_column, SCENARIO_ONLY_GALLERY);
+                        scenario->program_column, SCENARIO_ONLY_EXAMPLES);
     if (line == 0)
         return;
 
     /* An error's column counts from 1 within the value, which begins at `column` of the line. */
-    if (!second_run_parse(&second, scenario->beside, &error))
+    if (!comparison_parse(&second, scenario->comparison, &error))
         diagnostics_add(diagnostics, EXIT_USAGE, line, column + error.column - 1, error.message);
-    else if (!is_of_gallery(&second))
-        diagnostics_add(diagnostics, EXIT_USAGE, line, column, SCENARIO_ONLY_GALLERY);
+    else if (!runs_only_builtins(&second))
+        diagnostics_add(diagnostics, EXIT_USAGE, line, column, SCENARIO_ONLY_EXAMPLES);
 }
 
 /* Returns memory from malloc, or NULL after adding an error. */
@@ -148,14 +148,14 @@ static const char *find_other_kind(const char *bytes, size_t length) {
     struct text start = text_local(32);
     text_add_n(&start, bytes, length);
 
-    if (text_starts(start.data, TRACE_BEGIN))
+    if (text_starts_with(start.data, TRACE_BEGIN))
         return "a trace";
-    return text_starts(start.data, RESULTS_BEGIN) ? "a file of results" : NULL;
+    return text_starts_with(start.data, RESULTS_BEGIN) ? "a file of results" : NULL;
 }
 
 static bool is_empty(const struct scenario *scenario) {
-    return scenario->count == 0 && scenario->header.given == 0 && scenario->beside_line == 0 &&
-           scenario->needs_line == 0;
+    return scenario->count == 0 && scenario->header.specified == 0 &&
+           scenario->comparison_line == 0 && scenario->needs_line == 0;
 }
 
 /* Parses and checks the text of the scenario that diagnostics->source names.  Returns it in memory
@@ -187,21 +187,21 @@ static struct scenario *parse(const char *bytes, size_t length, struct diagnosti
     const char *base = slash != NULL ? slash + 1 : diagnostics->source, *end = strrchr(base, '.');
     if (end == NULL || !text_equal(end, ".ring"))
         end = base + strlen(base);
-    if (!text_equal(diagnostics->source, WRITTEN_SOURCE))
+    if (!text_equal(diagnostics->source, INLINE_SCENARIO_SOURCE))
         text_add_n(&name, base, (size_t)(end - base));
 
     struct statement_error errors[ERRORS_SHOWN_MAX];
     add_errors(diagnostics, errors,
                scenario_parse(bytes, length, name.data, scenario, errors, ERRORS_SHOWN_MAX));
     scenario->text_hash = hash_bytes(bytes, length);
-    if (diagnostics->exit == EXIT_HOLDS)
-        check_gallery(scenario, diagnostics);
-    if (diagnostics->exit == EXIT_HOLDS && is_empty(scenario))
+    if (diagnostics->exit == EXIT_PASS)
+        check_only_builtins(scenario, diagnostics);
+    if (diagnostics->exit == EXIT_PASS && is_empty(scenario))
         diagnostics_add(
             diagnostics, EXIT_USAGE, 0, 0,
             text_temp("%.300s: the scenario is empty; it needs a line such as `expect leader`",
                       diagnostics->source));
-    if (diagnostics->exit == EXIT_HOLDS)
+    if (diagnostics->exit == EXIT_PASS)
         return scenario;
 
     free(scenario);
@@ -214,16 +214,16 @@ static size_t split_one_liner(char *bytes, size_t length) {
     if (length == 0 || length > SCENARIO_BYTES_MAX || memchr(bytes, '\n', length - 1) != NULL)
         return length;
 
-    size_t kept = 0;
+    size_t new_length = 0;
     for (size_t i = 0; i < length; i++) {
         if (bytes[i] == '\\' && i + 1 < length && bytes[i + 1] == ';')
             i++;
         else if (bytes[i] == ';')
             bytes[i] = '\n';
-        bytes[kept++] = bytes[i];
+        bytes[new_length++] = bytes[i];
     }
 
-    return kept;
+    return new_length;
 }
 
 bool setup_is_file(const char *path) {
@@ -242,7 +242,7 @@ int setup_read(const char *path, char *out, size_t bytes, size_t *length) {
 
     errno = error;
     if (error == 0)
-        return EXIT_HOLDS;
+        return EXIT_PASS;
     return error == ENOENT || error == EISDIR || error == ENOTDIR ? EXIT_USAGE : EXIT_ENVIRONMENT;
 }
 
@@ -277,7 +277,7 @@ struct scenario *setup_load(const char *path, struct diagnostics *diagnostics) {
     const int code = setup_read(path, loaded, LOADED_BYTES, &length);
     if (text_equal(path, "-"))
         length = split_one_liner(loaded, length);
-    if (code == EXIT_HOLDS)
+    if (code == EXIT_PASS)
         scenario = parse(loaded, length, diagnostics);
     else
         add_read_error(path, code, diagnostics);
@@ -296,8 +296,8 @@ struct scenario *setup_load_builtin(const char *name, struct diagnostics *diagno
     return scenario;
 }
 
-struct scenario *setup_load_written(const char *lines, struct diagnostics *diagnostics) {
-    clear(diagnostics, WRITTEN_SOURCE);
+struct scenario *setup_load_inline(const char *lines, struct diagnostics *diagnostics) {
+    clear(diagnostics, INLINE_SCENARIO_SOURCE);
     char *loaded = allocate(LOADED_BYTES, diagnostics);
     if (loaded == NULL)
         return NULL;
@@ -330,15 +330,14 @@ static void check_timers(const struct timers *timers, const struct settings *set
 
     for (enum timer_inequality i = 0; i < INEQUALITY_COUNT; i++) {
         struct text text = text_local(300);
-        if (timers_hold(timers, i))
+        if (timers_satisfy(timers, i))
             continue;
 
         timers_explain(timers, i, 0, &text);
-        diagnostics_add(diagnostics, settings->unsafe ? EXIT_HOLDS : EXIT_USAGE, line, 1,
-                        text.data);
+        diagnostics_add(diagnostics, settings->unsafe ? EXIT_PASS : EXIT_USAGE, line, 1, text.data);
     }
 
-    if (diagnostics->exit != EXIT_HOLDS)
+    if (diagnostics->exit != EXIT_PASS)
         diagnostics_add(diagnostics, EXIT_USAGE, line, 1,
                         "these timers are refused; change them, or allow them with --set unsafe");
 }
@@ -348,7 +347,7 @@ static void check_timers(const struct timers *timers, const struct settings *set
  * expects that. */
 static void warn_of_drift(const struct scenario *scenario, const struct subject *subject,
                           uint32_t drift_ppm, struct diagnostics *diagnostics) {
-    if ((scenario_expected(scenario, subject) >> PROPERTY_S2 & 1u) != 0)
+    if ((scenario_expected_violations(scenario, subject) >> PROPERTY_SINGLE_LEADER & 1u) != 0)
         return;
 
     for (int i = 0, warned = 0; i < scenario->count && warned < ERRORS_SHOWN_MAX; i++) {
@@ -359,7 +358,7 @@ static void warn_of_drift(const struct scenario *scenario, const struct subject 
             !command_warn(&line->statement.command, drift_ppm, &warning))
             continue;
 
-        diagnostics_add(diagnostics, EXIT_HOLDS, line->line, line->column, warning.data);
+        diagnostics_add(diagnostics, EXIT_PASS, line->line, line->column, warning.data);
         warned++;
     }
 }
@@ -374,14 +373,14 @@ static void warn_of_no_start(const struct scenario *scenario, struct diagnostics
         if (kind != COMMAND_WIPE)
             continue;
 
-        diagnostics_add(diagnostics, EXIT_HOLDS, line->line, line->column,
+        diagnostics_add(diagnostics, EXIT_PASS, line->line, line->column,
                         "`wipe` empties a disk at the node's next start, but no `revive` follows");
         return;
     }
 }
 
-static bool takes(const struct subject *subject, enum setting setting) {
-    return (settings_taken_by(subject) >> setting & 1) != 0;
+static bool accepts_setting(const struct subject *subject, enum setting setting) {
+    return (settings_supported_by(subject) >> setting & 1) != 0;
 }
 
 static const char *usage_of(const struct subject *subject) {
@@ -390,101 +389,102 @@ static const char *usage_of(const struct subject *subject) {
 }
 
 /* Names all subjects that take an option, of which `first` is the first in their list. */
-static void name_owners(const struct subject *const *first, enum setting option, const char *word,
-                        struct err_info *why) {
-    struct text text = text_in(why->text, sizeof why->text);
+static void describe_owners(const struct subject *const *first, enum setting option,
+                            const char *word, struct err_info *info) {
+    struct text text = text_init(info->text, sizeof info->text);
     text_addf(&text, "%s is only for %s", word, usage_of(*first));
 
     for (const struct subject *const *other = first + 1; *other != NULL; other++) {
-        if (takes(*other, option))
+        if (accepts_setting(*other, option))
             text_addf(&text, ", and for %s", usage_of(*other));
     }
 }
 
 /* Says why this subject, whose nodes run `command`, does not take a setting.  `word` is its name as
  * the user wrote it. */
-static void explain_refusal(const struct subject *subject, const char *command, enum setting option,
-                            const char *word, struct err_info *why) {
+static void describe_rejection(const struct subject *subject, const char *command,
+                               enum setting option, const char *word, struct err_info *info) {
     /* The list of subjects goes from the general to the special.  The message names the more
      * special one of this subject and the first that takes the option. */
     const struct subject *const *owner = subjects_all();
     bool owner_is_later = false;
-    for (; owner[1] != NULL && !takes(*owner, option); owner++)
+    for (; owner[1] != NULL && !accepts_setting(*owner, option); owner++)
         owner_is_later |= *owner == subject;
 
-    if ((SETTINGS_OF_ELECTION >> option & 1) != 0)
-        err_info_describe(why, "%s is a setting of the built-in election%s; the nodes run `%.300s`",
-                          word, option == SETTING_LEASE ? " or of a lock" : "", command);
+    if ((SETTINGS_BUILT_IN_ONLY >> option & 1) != 0)
+        err_info_set(info, "%s is a setting of the built-in election%s; the nodes run `%.300s`",
+                     word, option == SETTING_LEASE ? " or of a lock" : "", command);
     else if (!owner_is_later)
-        err_info_describe(why, "%s is not for %s", word, usage_of(subject));
-    else if ((SETTINGS_OF_COMMANDS >> option & 1) != 0)
-        err_info_describe(why, "%s needs a program for the nodes: ringleader ... -- PROGRAM", word);
+        err_info_set(info, "%s is not for %s", word, usage_of(subject));
+    else if ((SETTINGS_EXTERNAL_ONLY >> option & 1) != 0)
+        err_info_set(info, "%s needs a program for the nodes: ringleader ... -- PROGRAM", word);
     else
-        name_owners(owner, option, word, why);
+        describe_owners(owner, option, word, info);
 }
 
 /* Does the subject take all these options?  If not, *why is about the first that it does not. */
-static bool takes_options(const struct subject *subject, const char *command,
-                          const struct settings *options, struct err_info *why) {
-    const uint64_t foreign = options->given & ~settings_taken_by(subject);
-    if (foreign == 0)
+static bool accepts_options(const struct subject *subject, const char *command,
+                            const struct settings *options, struct err_info *info) {
+    const uint64_t unsupported = options->specified & ~settings_supported_by(subject);
+    if (unsupported == 0)
         return true;
 
-    const enum setting first = (enum setting)__builtin_ctzll(foreign);
-    explain_refusal(subject, command, first,
-                    text_temp("%s%s", setting_prefix(first), setting_word(first)), why);
+    const enum setting first = (enum setting)__builtin_ctzll(unsupported);
+    describe_rejection(subject, command, first,
+                       text_temp("%s%s", setting_prefix(first), setting_name(first)), info);
     return false;
 }
 
 /* The built-in election promises a leader only with a quorum and with safe timers. */
-static bool takes_recover(const struct trace_header *run, const struct settings *settings,
-                          struct err_info *why) {
+static bool accepts_recover(const struct trace_header *run, const struct settings *settings,
+                            struct err_info *info) {
     if (!settings_have(settings, SETTING_RECOVER) || !run->subject->has_known_rules ||
-        (run->elect.policy != QUORUM_NONE && timers_broken(&run->elect.timers) == INEQUALITY_COUNT))
+        (run->elect.policy != QUORUM_NONE &&
+         timers_first_violation(&run->elect.timers) == INEQUALITY_COUNT))
         return true;
 
-    return err_describe(why, false, "--recover cannot be checked with %s; try --max-downtime",
+    return err_describe(info, false, "--recover cannot be checked with %s; try --max-downtime",
                         run->elect.policy == QUORUM_NONE ? "--quorum none" : "unsafe timers");
 }
 
 bool setup_check_limits(const struct settings *limits, const struct trace_header *run,
-                        struct err_info *why) {
-    return takes_options(run->subject, run->programs.command, limits, why) &&
-           takes_recover(run, limits, why);
+                        struct err_info *info) {
+    return accepts_options(run->subject, run->programs.command, limits, info) &&
+           accepts_recover(run, limits, info);
 }
 
 /* Reports a setting of the scenario that the subject does not take.  It is an error if the run
  * would check something else without it.  One that only tunes another subject gets a warning, so
  * that a scenario can serve several; the built-in scenarios are written for that. */
-static void report_foreign(const struct run_draft *draft, const struct subject *subject,
-                           enum setting setting) {
+static void report_unsupported(const struct run_draft *draft, const struct subject *subject,
+                               enum setting setting) {
     const struct setting_info *row = setting_row(setting);
     const uint32_t line = draft->settings.line[setting];
-    struct err_info why;
-    explain_refusal(subject, draft->settings.programs.command, setting,
-                    text_temp("`%s`", row->word), &why);
+    struct err_info info;
+    describe_rejection(subject, draft->settings.programs.command, setting,
+                       text_temp("`%s`", row->name), &info);
 
-    if (row->refusal != NULL)
-        diagnostics_add(draft->diagnostics, EXIT_USAGE, line, 1, row->refusal);
-    else if (row->property != NULL || (SETTINGS_OF_VERDICT >> setting & 1) != 0)
-        diagnostics_add(draft->diagnostics, EXIT_USAGE, line, 1, why.text);
+    if (row->unsupported_message != NULL)
+        diagnostics_add(draft->diagnostics, EXIT_USAGE, line, 1, row->unsupported_message);
+    else if (row->property != NULL || (SETTINGS_AFFECTING_VERDICT >> setting & 1) != 0)
+        diagnostics_add(draft->diagnostics, EXIT_USAGE, line, 1, info.text);
     else if (!draft->scenario->is_built_in)
-        diagnostics_add(draft->diagnostics, EXIT_HOLDS, line, 1,
-                        text_temp("skipped: %s", why.text));
+        diagnostics_add(draft->diagnostics, EXIT_PASS, line, 1,
+                        text_temp("skipped: %s", info.text));
 }
 
 /* Forgets the settings that are for other subjects. */
-static void drop_foreign(struct run_draft *draft, const struct subject *subject) {
+static void drop_unsupported(struct run_draft *draft, const struct subject *subject) {
     struct settings *all = &draft->settings;
     for (enum setting i = 0; i < SETTINGS_MAX; i++) {
-        if (!settings_have(all, i) || takes(subject, i))
+        if (!settings_have(all, i) || accepts_setting(subject, i))
             continue;
 
-        /* scenario_suits() reports `break`. */
+        /* scenario_validate() reports `break`. */
         if (draft->scenario != NULL && all->line[i] > 0 && i != SETTING_BREAK)
-            report_foreign(draft, subject, i);
-        if ((SETTINGS_OF_ELECTION >> i & 1) == 0)
-            settings_forget(all, i);
+            report_unsupported(draft, subject, i);
+        if ((SETTINGS_BUILT_IN_ONLY >> i & 1) == 0)
+            settings_unset(all, i);
     }
 
     if (subject->has_known_rules)
@@ -492,21 +492,22 @@ static void drop_foreign(struct run_draft *draft, const struct subject *subject)
 
     /* Its quorum is not known, and it needs the other timers only as units for scenarios. */
     all->quorum = QUORUM_NONE;
-    all->broken = (struct rule_set){ 0 };
+    all->broken_rules = (struct rule_set){ 0 };
     all->timers =
         (struct timers){ .hop_us = all->timers.hop_us,
                          .drift_ppm = all->timers.drift_ppm,
-                         .lease_us = takes(subject, SETTING_LEASE) ? all->timers.lease_us : 0 };
+                         .lease_us =
+                             accepts_setting(subject, SETTING_LEASE) ? all->timers.lease_us : 0 };
 }
 
 /* Lets the subject complete the settings, and checks them.  Returns false after adding errors. */
 static bool complete_settings(struct run_draft *draft, const struct subject *subject) {
     const struct settings *all = &draft->settings;
     struct diagnostics *diagnostics = draft->diagnostics;
-    drop_foreign(draft, subject);
-    if (subject_session_of(subject)->complete != NULL)
-        subject_session_of(subject)->complete(draft);
-    if (diagnostics->exit != EXIT_HOLDS)
+    drop_unsupported(draft, subject);
+    if (subject_session_of(subject)->apply_defaults != NULL)
+        subject_session_of(subject)->apply_defaults(draft);
+    if (diagnostics->exit != EXIT_PASS)
         return false;
 
     struct statement_error error;
@@ -517,15 +518,15 @@ static bool complete_settings(struct run_draft *draft, const struct subject *sub
         diagnostics_add(diagnostics, EXIT_USAGE, all->line[SETTING_VOTERS], error.column,
                         error.message);
 
-    struct err_info why;
-    if (diagnostics->exit == EXIT_HOLDS &&
-        !takes_options(subject, all->programs.command, draft->options, &why))
-        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, why.text);
+    struct err_info info;
+    if (diagnostics->exit == EXIT_PASS &&
+        !accepts_options(subject, all->programs.command, draft->options, &info))
+        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, info.text);
 
-    return diagnostics->exit == EXIT_HOLDS;
+    return diagnostics->exit == EXIT_PASS;
 }
 
-static uint64_t draw_seed(void) {
+static uint64_t random_seed(void) {
     uint64_t seed;
     if (getentropy(&seed, sizeof seed) != 0)
         seed = (uint64_t)time(NULL);
@@ -538,7 +539,7 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
     *out = (struct trace_header){
         .subject = subject,
         .engine = all->engine,
-        .seed = settings_have(all, SETTING_SEED) ? all->seed : draw_seed(),
+        .seed = settings_have(all, SETTING_SEED) ? all->seed : random_seed(),
         .max_downtime_us = all->max_downtime_us,
         .programs = all->programs,
     };
@@ -550,9 +551,9 @@ static void fill_header(const struct run_draft *draft, const struct subject *sub
     for (uint8_t i = 0; i < all->nodes; i++)
         out->ring[i] = all->ring.count > 0 ? all->ring.node[i] : i;
 
-    elect_ring(&out->elect, out->ring, all->nodes);
+    elect_set_ring(&out->elect, out->ring, all->nodes);
     out->elect.policy = all->quorum;
-    out->elect.broken = all->broken;
+    out->elect.broken = all->broken_rules;
     out->elect.timers = timers_derive(all->nodes, all->quorum, &all->timers);
 }
 
@@ -564,10 +565,10 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
     struct statement_error errors[ERRORS_SHOWN_MAX];
 
     if (scenario != NULL)
-        add_errors(diagnostics, errors, scenario_suits(scenario, run, errors, ERRORS_SHOWN_MAX));
+        add_errors(diagnostics, errors, scenario_validate(scenario, run, errors, ERRORS_SHOWN_MAX));
     if (subject_session_of(subject)->check_machine != NULL)
         subject_session_of(subject)->check_machine(draft);
-    if (diagnostics->exit != EXIT_HOLDS)
+    if (diagnostics->exit != EXIT_PASS)
         return;
 
     if (subject->has_known_rules) {
@@ -575,30 +576,32 @@ static void check_run(const struct run_draft *draft, const struct trace_header *
             warn_of_drift(scenario, subject, draft->settings.timers.drift_ppm, diagnostics);
         check_timers(&run->elect.timers, &draft->settings, diagnostics);
 
-        struct err_info why;
-        if (!takes_recover(run, &draft->settings, &why))
+        struct err_info info;
+        if (!accepts_recover(run, &draft->settings, &info))
             diagnostics_add(diagnostics, EXIT_USAGE, draft->settings.line[SETTING_RECOVER], 1,
-                            why.text);
+                            info.text);
     } else if (scenario != NULL) {
         warn_of_no_start(scenario, diagnostics);
     }
 }
 
-bool setup_header(const struct settings *over, const struct scenario *scenario, const char *source,
-                  struct trace_header *out, struct diagnostics *diagnostics) {
-    struct run_draft draft = { .options = over, .scenario = scenario, .diagnostics = diagnostics };
+bool setup_header(const struct settings *overrides, const struct scenario *scenario,
+                  const char *source, struct trace_header *out, struct diagnostics *diagnostics) {
+    struct run_draft draft = { .options = overrides,
+                               .scenario = scenario,
+                               .diagnostics = diagnostics };
     clear(diagnostics, source != NULL ? source : "");
     if (scenario != NULL)
         draft.settings = scenario->header;
     else
         settings_init(&draft.settings);
-    settings_override(&draft.settings, over);
+    settings_override(&draft.settings, overrides);
 
-    const struct subject *subject = subject_meant(&draft.settings);
+    const struct subject *subject = subject_select(&draft.settings);
     if (!complete_settings(&draft, subject))
         return false;
 
     fill_header(&draft, subject, out);
     check_run(&draft, out);
-    return diagnostics->exit == EXIT_HOLDS;
+    return diagnostics->exit == EXIT_PASS;
 }

@@ -32,22 +32,23 @@ static const struct subject_session session = {
 };
 
 /* Its links cannot hold messages, so long delays bring what was true before. */
-static const struct fault_form faults[] = {
+static const struct fault_template faults[] = {
     { "pause-before-write", "pause {target} before-write", "resume all", .family = FAMILY_PAUSE,
       .turn_weight = { 2, 6 } },
     { "kill-any", "kill {from}", "revive all", .family = FAMILY_RESTART,
-      .traits = TRAIT_UNAIMED | TRAIT_MILD },
-    { "pause-any", "pause {from}", "resume all", .family = FAMILY_PAUSE, .traits = TRAIT_UNAIMED },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_MILD },
+    { "pause-any", "pause {from}", "resume all", .family = FAMILY_PAUSE,
+      .traits = TRAIT_FIXED_TARGET },
     { "late-outbound", "delay 1P {target} > all", "delay 0ms", .family = FAMILY_NETWORK,
       .traits = TRAIT_NOT_ALL, .turn_weight = { 6, 6 } },
     { "late-link", "delay 1P {from} > {to}", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_UNAIMED, .companion_weight = { 8, 8 } },
+      .traits = TRAIT_FIXED_TARGET, .companion_weight = { 8, 8 } },
     { "slight-delay", "delay {slack}", "delay 0ms", .family = FAMILY_NETWORK,
-      .traits = TRAIT_UNAIMED | TRAIT_MILD, .companion_weight = { 4, 4 } },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_MILD, .companion_weight = { 4, 4 } },
     /* Copies of copies fill a channel, which then loses messages.  With ten nodes 1.1^10 = 2.6
      * copies of a message return, but 2^10 if each is doubled. */
     { "few-duplicates", "duplicate 10", "duplicate 0", .family = FAMILY_NETWORK,
-      .traits = TRAIT_UNAIMED | TRAIT_MILD, .companion_weight = { 4, 4 } },
+      .traits = TRAIT_FIXED_TARGET | TRAIT_MILD, .companion_weight = { 4, 4 } },
     { 0 },
 };
 
@@ -55,15 +56,15 @@ static const struct subject_scenario scenario = {
     .faults = faults,
     .features = {
         [FEATURE_BEFORE_WRITE] = { .is_supported = true },
-        [FEATURE_WIPE] = { .refusal = "the built-in election never loses its disk; programs and "
+        [FEATURE_WIPE] = { .unsupported_message = "the built-in election never loses its disk; programs and "
                                       "real systems can" },
-        [FEATURE_CLOCK] = { .refusal = "the built-in election reads only a monotonic clock, which "
+        [FEATURE_CLOCK] = { .unsupported_message = "the built-in election reads only a monotonic clock, which "
                                        "never jumps; `drift` changes its rate" },
-        [FEATURE_TELL] = { .refusal = "the built-in election takes no such messages; `resign` "
+        [FEATURE_TELL] = { .unsupported_message = "the built-in election takes no such messages; `resign` "
                                       "asks a leader to step down" },
-        [FEATURE_HOLD] = { .refusal = "only the links of programs hold messages; try `delay` or "
+        [FEATURE_HOLD] = { .unsupported_message = "only the links of programs hold messages; try `delay` or "
                                       "`cut`" },
-        [FEATURE_DISK] = { .refusal = "the disks of the built-in election always work; those of "
+        [FEATURE_DISK] = { .unsupported_message = "the disks of the built-in election always work; those of "
                                       "programs can fail" },
     },
 };
@@ -72,8 +73,8 @@ const struct subject subject_builtin = {
     .name = "ring",
     .session = &session,
     .scenario = &scenario,
-    .judge = &election_judge,
-    .exempt_properties = PROPERTY_BIT(N1),
+    .checker = &election_checker_ops,
+    .exempt_properties = PROPERTY_BIT(NODE_PROTOCOL),
     .has_known_rules = true,
     .has_known_quorum = true,
     .has_vote_timeout = true,

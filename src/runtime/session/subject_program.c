@@ -41,7 +41,7 @@ static enum err start(const struct trace_header *header, struct cluster **out,
     if (err != ERR_NONE)
         return err;
 
-    return live_open(header, command, &programs_launcher, out, info);
+    return realtime_open(header, command, &programs_launcher, out, info);
 }
 
 /* The programs run in lockstep with virtual time. */
@@ -52,27 +52,28 @@ static enum err simulate(const struct trace_header *header, struct event_sink *s
     if (err != ERR_NONE)
         return err;
 
-    const enum lockstep_kind kind =
-        programs_have_twins(header->seed) ? LOCKSTEP_TWINS : LOCKSTEP_PLAIN;
+    const enum lockstep_kind kind = programs_claim_determinism_check(header->seed)
+                                        ? LOCKSTEP_CHECK_DETERMINISM
+                                        : LOCKSTEP_PLAIN;
     return lockstep_open(header, command, &programs_launcher, kind, sink, out, info);
 }
 
 static const struct subject_session session = {
-    .is_meant = settings_have_command,
-    .complete = complete,
+    .matches = settings_have_command,
+    .apply_defaults = complete,
     .check_machine = check_machine,
     .start = start,
     .simulate = simulate,
 };
 
-static bool wrote_header(const struct trace_header *header) {
+static bool matches_header(const struct trace_header *header) {
     return header->programs.command[0] != '\0';
 }
 
-static const struct subject_trace trace = { .wrote_header = wrote_header };
+static const struct subject_trace trace = { .matches_header = matches_header };
 
-static bool suits(const struct statement *statement, const struct trace_header *run,
-                  struct statement_error *error) {
+static bool supports_statement(const struct statement *statement, const struct trace_header *run,
+                               struct statement_error *error) {
     if (statement->command.kind != COMMAND_CLOCK || !program_is_for_maelstrom(run))
         return true;
     return statement_fail(
@@ -87,10 +88,10 @@ static const struct subject_scenario scenario = {
         [FEATURE_HOLD] = { .is_supported = true },
         [FEATURE_DISK] = { .is_supported = true },
         [FEATURE_STORE] = { .is_supported = true },
-        [FEATURE_BEFORE_WRITE] = { .refusal = "before-write works only with the built-in "
+        [FEATURE_BEFORE_WRITE] = { .unsupported_message = "before-write works only with the built-in "
                                               "election; the nodes run programs" },
     },
-    .suits = suits,
+    .validate = supports_statement,
 };
 
 const struct subject subject_program = {
@@ -98,8 +99,9 @@ const struct subject subject_program = {
     .session = &session,
     .trace = &trace,
     .scenario = &scenario,
-    .judge = &program_judge,
-    .exempt_properties = PROPERTY_BIT(S4) | PROPERTY_BIT(S5) | PROPERTY_BIT(S8) | PROPERTY_BIT(L2),
+    .checker = &program_checker_ops,
+    .exempt_properties = PROPERTY_BIT(QUORUM_CERTIFICATE) | PROPERTY_BIT(LEASE_WITHIN_VOTES) |
+                         PROPERTY_BIT(FENCING) | PROPERTY_BIT(FIRST_ELECTION),
     .commits_by_majority = true,
     .reports_roles = true,
     .names_messages = true,

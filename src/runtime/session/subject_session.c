@@ -9,25 +9,25 @@
 #include "core/trace/header.h"
 #include "core/trace/subject.h"
 
-static bool is_meant(const struct subject *subject, const struct settings *settings) {
+static bool matches_settings(const struct subject *subject, const struct settings *settings) {
     const struct subject_session *session = subject_session_of(subject);
-    if (session->is_meant != NULL)
-        return session->is_meant(settings);
+    if (session->matches != NULL)
+        return session->matches(settings);
 
     return text_equal(settings->programs.command, subject->name);
 }
 
-const struct subject *subject_meant(const struct settings *settings) {
-    const struct subject *meant = subjects_all()[0];
+const struct subject *subject_select(const struct settings *settings) {
+    const struct subject *selected = subjects_all()[0];
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++) {
-        if (is_meant(*each, settings))
-            meant = *each;
+        if (matches_settings(*each, settings))
+            selected = *each;
     }
 
-    return meant;
+    return selected;
 }
 
-enum err subject_refuse_simulation(const struct subject *subject, struct err_info *info) {
+enum err subject_reject_simulation(const struct subject *subject, struct err_info *info) {
     if (!subject->runs_in_real_time)
         return err_describe(info, ERR_USAGE, "`%s` cannot be simulated", subject->name);
 

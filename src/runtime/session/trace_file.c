@@ -17,12 +17,12 @@
  * errno in self->failure, and gives the file up. */
 static void write_line(struct trace_file *self, const struct text *line) {
     /* A line that was `cut` did not fit into TRACE_LINE_BYTES, which is enough for every record. */
-    ENSURE(!line->cut);
+    ENSURE(!line->truncated);
     if (fwrite(line->data, 1, line->length, self->file) == line->length &&
         fputc('\n', self->file) != EOF && fflush(self->file) == 0)
         return;
-    self->failure = errno;
-    output_note(stdout);
+    self->write_errno = errno;
+    output_record_error(stdout);
     self->file = NULL;
 }
 
@@ -40,7 +40,7 @@ void trace_file_event(struct trace_file *self, const struct event *event) {
     char buffer[TRACE_LINE_BYTES]; /* not text_local(), which would zero it for each event */
     if (self->file == NULL)
         return;
-    struct text line = text_in(buffer, sizeof buffer);
+    struct text line = text_init(buffer, sizeof buffer);
     jsonl_write_event(event, self->header, &line);
     write_line(self, &line);
 }

@@ -16,13 +16,13 @@
 
 /* Parses the next line that is not empty into *out; ENGINE_EVENT stands for a record of any
  * kind.  A last line that is torn counts as ENGINE_END, with *err set. */
-static enum engine_answer next_record(struct trace_source *self, struct trace_line *out,
+static enum engine_status next_record(struct trace_source *self, struct trace_line *out,
                                       enum err *err, struct err_info *info) {
     for (;;) {
         const char *line = NULL;
         size_t bytes = 0;
 
-        if (self->no_wait && lines_wait(&self->lines))
+        if (self->is_nonblocking && lines_would_block(&self->lines))
             return ENGINE_IDLE;
 
         *err = lines_next(&self->lines, &line, &bytes, info);
@@ -31,7 +31,7 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
         if (bytes == 0)
             return ENGINE_END;
 
-        const bool whole = line[bytes - 1] == '\n';
+        const bool has_newline = line[bytes - 1] == '\n';
         if (self->lines.line_no == 1 && bytes >= 3 && memcmp(line, BYTE_ORDER_MARK, 3) == 0) {
             line += 3;
             bytes -= 3;
@@ -49,10 +49,11 @@ static enum engine_answer next_record(struct trace_source *self, struct trace_li
 
         /* Put the file and line into the message.  The line is torn if it has no newline and the
          * parser ran out of text: `column`, from 1, is where the JSON is broken. */
-        (void)lines_refuse(&self->lines, column, info->text, info);
+        (void)lines_error(&self->lines, column, info->text, info);
 
         /* A torn line after the verdict is no sign of a run that was cut short, but an error. */
-        return !whole && (size_t)column > bytes && !self->has_verdict ? ENGINE_END : ENGINE_FAILED;
+        return !has_newline && (size_t)column > bytes && !self->has_verdict ? ENGINE_END
+                                                                            : ENGINE_FAILED;
     }
 }
 
@@ -66,12 +67,12 @@ static enum err read_header(struct trace_source *self, struct err_info *info) {
         if (err != ERR_NONE)
             return err;
         self->lines.line_no = 1;
-        return lines_refuse(&self->lines, 1, "the file is empty; expected a trace's header line",
-                            info);
+        return lines_error(&self->lines, 1, "the file is empty; expected a trace's header line",
+                           info);
     }
 
     if (record.kind != LINE_HEADER)
-        return lines_refuse(&self->lines, 1, "expected the trace's header line first", info);
+        return lines_error(&self->lines, 1, "expected the trace's header line first", info);
 
     self->header = record.header;
     return ERR_NONE;
@@ -87,16 +88,16 @@ enum err trace_source_adopt(struct trace_source *self, struct lines file, struct
 }
 
 static bool is_folder(const char *path) {
-    struct stat about;
-    return stat(path, &about) == 0 && S_ISDIR(about.st_mode);
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
 enum err trace_source_open(struct trace_source *self, const char *path, struct err_info *info) {
     *self = (struct trace_source){ 0 };
     struct lines file;
-    enum content content;
-    enum err err = trace_or_logs_peek(&file, path, &content, info);
-    if (content == CONTENT_OTHER || content == CONTENT_RESULTS || is_folder(path))
+    enum file_type type;
+    enum err err = file_type_peek(&file, path, &type, info);
+    if (type == FILE_TYPE_OTHER || type == FILE_TYPE_RESULTS || is_folder(path))
         err = err_describe(
             info, ERR_TRACE,
             "%.200s is not a trace; logs and results are read by `ringleader explain`", file.path);
@@ -109,34 +110,34 @@ enum err trace_source_open(struct trace_source *self, const char *path, struct e
 
 /* May this record follow those before it?  If not, *why gives the reason. */
 static bool is_in_order(const struct trace_source *self, const struct trace_line *record,
-                        struct err_info *why) {
+                        struct err_info *info) {
     const struct event *event = &record->event;
     if (record->kind == LINE_HEADER)
-        return err_describe(why, false, "a second header");
+        return err_describe(info, false, "a second header");
     if (record->kind == LINE_VERDICT)
-        return !self->has_verdict || err_describe(why, false, "a second verdict");
+        return !self->has_verdict || err_describe(info, false, "a second verdict");
     if (self->has_verdict)
-        return err_describe(why, false, "an event after the verdict");
+        return err_describe(info, false, "an event after the verdict");
     if (event->t_us < self->t_us)
-        return err_describe(why, false,
+        return err_describe(info, false,
                             "time falls: t_us %" PRId64 " after %" PRId64
                             "; events must be in time order",
                             event->t_us, self->t_us);
     if (event->seq <= self->seq)
-        return err_describe(why, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
+        return err_describe(info, false, "seq %" PRIu64 " after %" PRIu64 "; it must rise",
                             event->seq, self->seq);
 
     return true;
 }
 
-enum engine_answer trace_source_next(struct trace_source *self, struct event *out, enum err *err,
+enum engine_status trace_source_next(struct trace_source *self, struct event *out, enum err *err,
                                      struct err_info *info) {
     struct trace_line record;
     *err = ERR_NONE;
-    enum engine_answer answer = next_record(self, &record, err, info);
-    while (answer == ENGINE_EVENT) {
+    enum engine_status status = next_record(self, &record, err, info);
+    while (status == ENGINE_EVENT) {
         if (!is_in_order(self, &record, info)) {
-            *err = lines_refuse(&self->lines, 1, info->text, info);
+            *err = lines_error(&self->lines, 1, info->text, info);
             return ENGINE_FAILED;
         }
 
@@ -149,18 +150,17 @@ enum engine_answer trace_source_next(struct trace_source *self, struct event *ou
 
         self->has_verdict = true;
         self->verdict = record.verdict;
-        answer = next_record(self, &record, err, info);
+        status = next_record(self, &record, err, info);
     }
 
-    if (answer == ENGINE_END && !self->has_verdict) {
-        err_info_describe(
-            info, "the trace ends %s: it was cut short, and is taken as far as it goes",
-            *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
-        (void)lines_refuse(&self->lines, 1, info->text, info);
-        *err = ERR_CUT_SHORT;
+    if (status == ENGINE_END && !self->has_verdict) {
+        err_info_set(info, "the trace ends %s: it was cut short, and is taken as far as it goes",
+                     *err != ERR_NONE ? "in the middle of this line" : "here without a verdict");
+        (void)lines_error(&self->lines, 1, info->text, info);
+        *err = ERR_TRUNCATED;
     }
 
-    return answer;
+    return status;
 }
 
 void trace_source_close(struct trace_source *self) {

@@ -40,7 +40,7 @@ bool buffer_add(struct buffer *self, const void *data, size_t bytes) {
     return true;
 }
 
-bool buffer_take_event(struct buffer *self, int64_t until_us, struct event *out) {
+bool buffer_pop_event(struct buffer *self, int64_t until_us, struct event *out) {
     if (buffer_bytes(self) == 0)
         return false;
 

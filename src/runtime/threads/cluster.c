@@ -36,7 +36,7 @@ enum err cluster_no_memory(struct err_info *info) {
         "out of memory for the cluster: close other programs or raise the limit (`ulimit -v`)");
 }
 
-enum err cluster_no_descriptor(struct err_info *info, const char *what) {
+enum err cluster_no_descriptor(struct err_info *info, const char *name) {
     const char *reason = strerror(errno);
     struct rlimit limit = { 0 };
     (void)getrlimit(RLIMIT_NOFILE, &limit);
@@ -44,15 +44,15 @@ enum err cluster_no_descriptor(struct err_info *info, const char *what) {
         info, ERR_NO_FD,
         "no file descriptor left for %s: %s (up to %d are needed, the limit is %lu): "
         "raise it with `ulimit -n 256`, or take fewer nodes (-n)",
-        what, reason, FDS_MAX, (unsigned long)limit.rlim_cur);
+        name, reason, FDS_MAX, (unsigned long)limit.rlim_cur);
 }
 
-enum err cluster_no_thread(struct err_info *info, const char *what) {
+enum err cluster_no_thread(struct err_info *info, const char *name) {
     return err_describe(
         info, ERR_NO_THREAD,
         "cannot start the thread of %s: %s: take fewer nodes (-n) or raise the limits "
         "(`ulimit -u`, `ulimit -v`)",
-        what, strerror(errno));
+        name, strerror(errno));
 }
 
 /* ---- steps -------------------------------------------------------------------------- */
@@ -72,13 +72,13 @@ static void drain(int fd) {
         continue;
 }
 
-void cluster_ring_bell(struct cluster *self) {
-    (void)!write(self->bell[1], "", 1); /* a full pipe is readable already */
+void cluster_wake_owner(struct cluster *self) {
+    (void)!write(self->owner_wake[1], "", 1); /* a full pipe is readable already */
 }
 
-void cluster_call_owner(struct cluster *self) {
-    self->wants_owner = true;
-    cluster_ring_bell(self);
+void cluster_request_owner(struct cluster *self) {
+    self->is_owner_needed = true;
+    cluster_wake_owner(self);
 }
 
 /* The ring's sink: queues an event for the owner.  Without memory for it the cluster is broken. */
@@ -95,21 +95,21 @@ bool cluster_begin_step(struct cluster *self) {
         return false;
     }
 
-    self->ring->now_us = pacer_read(&self->pacer, sys_now_ns());
+    self->network->now_us = pacer_read(&self->pacer, sys_now_ns());
     self->step_events = 0;
     /* If the process was suspended, the pacer has left that time out; this emits an event for
      * it. */
-    pacer_report_gap(&self->pacer, self->ring->now_us, &self->sink);
+    pacer_report_gap(&self->pacer, self->network->now_us, &self->sink);
     return true;
 }
 
 void cluster_end_step(struct cluster *self) {
-    const bool news = self->broken || (self->idle && self->step_events > 0);
-    if (news)
+    const bool should_wake = self->broken || (self->idle && self->step_events > 0);
+    if (should_wake)
         self->idle = false;
     unlock(self);
-    if (news)
-        cluster_ring_bell(self);
+    if (should_wake)
+        cluster_wake_owner(self);
 }
 
 /* ---- threads ------------------------------------------------------------------------ */
@@ -180,8 +180,8 @@ void task_join(struct task *self) {
 /* Ends a step that may have changed when things are due, or which nodes may run. */
 static void end_step_and_wake_all(struct cluster *self) {
     /* Not left to the housekeeper: Ctrl-Z may stop us before it runs. */
-    if (self->ring->kind->freeze != NULL)
-        self->ring->kind->freeze(self->ring);
+    if (self->network->kind->sync_pause_state != NULL)
+        self->network->kind->sync_pause_state(self->network);
     cluster_end_step(self);
     for (uint8_t i = 0; i < NODES_MAX; i++)
         task_wake(&self->node[i]);
@@ -190,25 +190,26 @@ static void end_step_and_wake_all(struct cluster *self) {
 }
 
 void cluster_pause(struct cluster *self, bool paused) {
-    /* Only the owner writes `paused` and `begun`, so it needs no lock for them here. */
+    /* Only the owner writes `paused` and `has_started`, so it needs no lock for them here. */
     self->paused = paused;
-    if (!self->begun || !cluster_begin_step(self))
+    if (!self->has_started || !cluster_begin_step(self))
         return;
     pacer_pause(&self->pacer, paused, self->pacer.read_ns);
     end_step_and_wake_all(self);
 }
 
-void cluster_speed(struct cluster *self, uint32_t permille, int64_t change_us, uint32_t then) {
+void cluster_set_speed(struct cluster *self, uint32_t permille, int64_t change_us,
+                       uint32_t later_permille) {
     if (self->has_fixed_speed)
         return;
     if (!cluster_begin_step(self))
         return;
-    pacer_speed(&self->pacer, permille, change_us, then, self->pacer.read_ns);
+    pacer_set_speed(&self->pacer, permille, change_us, later_permille, self->pacer.read_ns);
     end_step_and_wake_all(self);
 }
 
 void cluster_run_for(struct cluster *self, int64_t us) {
-    if (!self->begun || !cluster_begin_step(self))
+    if (!self->has_started || !cluster_begin_step(self))
         return;
     pacer_run_for(&self->pacer, us, self->pacer.read_ns);
     end_step_and_wake_all(self);
@@ -224,23 +225,24 @@ int64_t cluster_now_us(struct cluster *self) {
 /* Returns those nodes of `among` that read the machine's clock, which speed and drift cannot
  * change. */
 static struct node_set own_clocks(const struct cluster *self, struct node_set among) {
-    const struct node_kind *kind = self->ring->kind;
-    return kind->own_clocks != NULL ? kind->own_clocks(self->ring, among) : SET_EMPTY;
+    const struct node_kind *kind = self->network->kind;
+    return kind->independent_clocks != NULL ? kind->independent_clocks(self->network, among)
+                                            : SET_EMPTY;
 }
 
 bool cluster_has_own_clocks(struct cluster *self) {
     lock(self);
-    const struct node_set own = own_clocks(self, set_all(self->ring->config.nodes));
+    const struct node_set own_clock_nodes = own_clocks(self, set_all(self->network->config.nodes));
     unlock(self);
-    return !set_is_empty(own);
+    return !set_is_empty(own_clock_nodes);
 }
 
-void cluster_note_own_clocks(struct cluster *self, const char *what, struct node_set who) {
-    const char *why = "a node that never asks for a \"wake\" has its own clock";
-    if (set_is_empty(who))
+void cluster_note_own_clocks(struct cluster *self, const char *name, struct node_set nodes) {
+    const char *reason = "a node that never asks for a \"wake\" has its own clock";
+    if (set_is_empty(nodes))
         return;
-    ring_note(self->ring, NOTE_REMARK,
-              text_temp("%s does not reach %s: %s", what, short_set(who).data, why));
+    network_note(self->network, NOTE_PLAIN,
+                 text_temp("%s does not reach %s: %s", name, short_set(nodes).data, reason));
 }
 
 /* ---- commands ----------------------------------------------------------------------- */
@@ -249,7 +251,7 @@ void cluster_note_own_clocks(struct cluster *self, const char *what, struct node
  * KILL or REVIVE, because these wait for threads or processes, which must be done without the
  * lock. */
 static void run_commands(struct cluster *self, const struct command *commands, int count) {
-    struct ring *ring = self->ring;
+    struct network *network = self->network;
     for (int done = 0; done < count && cluster_begin_step(self);) {
         struct command command;
 
@@ -257,96 +259,96 @@ static void run_commands(struct cluster *self, const struct command *commands, i
             command = commands[done++];
 
             /* We cannot change the rate of a clock that we do not drive. */
-            const struct node_set own =
-                command.kind == COMMAND_DRIFT ? own_clocks(self, command.who) : SET_EMPTY;
-            command.who = set_minus(command.who, own);
+            const struct node_set own_clock_nodes =
+                command.kind == COMMAND_DRIFT ? own_clocks(self, command.nodes) : SET_EMPTY;
+            command.nodes = set_minus(command.nodes, own_clock_nodes);
             /* Leave out a `drift` of which no node is left. */
-            if (set_is_empty(own) || !set_is_empty(command.who))
-                ring_command(ring, &command);
+            if (set_is_empty(own_clock_nodes) || !set_is_empty(command.nodes))
+                network_command(network, &command);
 
-            cluster_note_own_clocks(self, "drift", own);
+            cluster_note_own_clocks(self, "drift", own_clock_nodes);
         } while (done < count && !command_kills(command.kind) && command.kind != COMMAND_REVIVE);
         end_step_and_wake_all(self);
         /* Only the last command of a step can be a KILL or REVIVE.  The housekeeper is woken
          * again afterwards, because the set of live nodes may have changed. */
-        ring->kind->change_lives(ring, &command);
+        network->kind->kill_or_revive(network, &command);
         task_wake(&self->housekeeper);
-        if (ring->err != ERR_NONE)
+        if (network->err != ERR_NONE)
             cluster_stop(self);
     }
 }
 
 void cluster_submit(struct cluster *self, const struct command *commands, int count) {
-    if (self->begun || count == 0) {
+    if (self->has_started || count == 0) {
         run_commands(self, commands, count);
-    } else if (!buffer_add(&self->early, commands, (size_t)count * sizeof *commands)) {
-        self->ring->err = cluster_no_memory(&self->ring->info);
+    } else if (!buffer_add(&self->early_commands, commands, (size_t)count * sizeof *commands)) {
+        self->network->err = cluster_no_memory(&self->network->info);
         cluster_stop(self);
     }
 }
 
-void cluster_rest(struct cluster *self) {
-    if (self->ring->kind->idle == NULL || !cluster_begin_step(self))
+void cluster_notify_idle(struct cluster *self) {
+    if (self->network->kind->idle == NULL || !cluster_begin_step(self))
         return;
-    self->ring->kind->idle(self->ring);
+    self->network->kind->idle(self->network);
     cluster_end_step(self);
 }
 
 /* ---- events ------------------------------------------------------------------------- */
 
-/* Answers cluster_call_owner().  The lock is held before and after, but not meanwhile. */
+/* Answers cluster_request_owner().  The lock is held before and after, but not meanwhile. */
 static void serve_nodes(struct cluster *self) {
-    self->wants_owner = false;
+    self->is_owner_needed = false;
     unlock(self);
 
-    self->ring->kind->serve_nodes(self->ring);
+    self->network->kind->serve_nodes(self->network);
     task_wake(&self->housekeeper);
-    if (self->ring->err != ERR_NONE)
+    if (self->network->err != ERR_NONE)
         cluster_stop(self);
 
     lock(self);
 }
 
-enum engine_answer cluster_take(struct cluster *self, int64_t until_us, struct event *out) {
-    if (!self->begun && !self->stopping) {
+enum engine_status cluster_next_event(struct cluster *self, int64_t until_us, struct event *out) {
+    if (!self->has_started && !self->stopping) {
         /* Empty the bell before asking, so that a ring from now on ends the owner's next wait. */
-        drain(self->bell[0]);
-        if (!self->ring->kind->begin(self->ring))
+        drain(self->owner_wake[0]);
+        if (!self->network->kind->begin(self->network))
             return ENGINE_IDLE;
-        cluster_begin_time(self);
+        cluster_start_clock(self);
     }
 
     /* The queue is in the order of time, so a first event after until_us shows that this time
      * has come.  Events are queued only under the lock, so none can slip in before `idle` is
      * set. */
-    enum engine_answer answer = ENGINE_TIME;
+    enum engine_status status = ENGINE_TIME;
     lock(self);
-    if (self->wants_owner)
+    if (self->is_owner_needed)
         serve_nodes(self);
 
     if (buffer_bytes(&self->queue) > 0) {
-        if (buffer_take_event(&self->queue, until_us, out))
-            answer = ENGINE_EVENT;
+        if (buffer_pop_event(&self->queue, until_us, out))
+            status = ENGINE_EVENT;
     } else if (self->stopping || self->broken) {
-        answer = ENGINE_END;
+        status = ENGINE_END;
     } else if (pacer_read(&self->pacer, sys_now_ns()) < until_us) {
-        if (!self->wants_owner)
-            drain(self->bell[0]);
+        if (!self->is_owner_needed)
+            drain(self->owner_wake[0]);
         self->idle = true;
-        answer = ENGINE_IDLE;
+        status = ENGINE_IDLE;
     }
 
     unlock(self);
 
     /* An end that nobody asked for, and that names no failure, means that memory ran out. */
-    if (answer == ENGINE_END && !self->stopping) {
-        self->ring->info = self->failure_info;
-        self->ring->err =
-            self->failure != ERR_NONE ? self->failure : cluster_no_memory(&self->ring->info);
+    if (status == ENGINE_END && !self->stopping) {
+        self->network->info = self->failure_info;
+        self->network->err =
+            self->failure != ERR_NONE ? self->failure : cluster_no_memory(&self->network->info);
         cluster_stop(self);
     }
 
-    return answer;
+    return status;
 }
 
 bool cluster_wait(struct cluster *self, int64_t until_us) {
@@ -355,36 +357,37 @@ bool cluster_wait(struct cluster *self, int64_t until_us) {
     unlock(self);
     if (timeout_ns < 0 || timeout_ns > WAIT_NS_MAX)
         timeout_ns = WAIT_NS_MAX;
-    return sys_poll(&(struct pollfd){ .fd = self->bell[0], .events = POLLIN }, 1, timeout_ns);
+    return sys_poll(&(struct pollfd){ .fd = self->owner_wake[0], .events = POLLIN }, 1, timeout_ns);
 }
 
 /* ---- beginning and end -------------------------------------------------------------- */
 
-enum err cluster_init(struct cluster *self, struct ring *ring, struct err_info *info) {
+enum err cluster_init(struct cluster *self, struct network *network, struct err_info *info) {
     ENSURE(pthread_mutex_init(&self->lock, NULL) == 0);
     pacer_init(&self->pacer, sys_now_ns());
-    self->ring = ring;
+    self->network = network;
     self->idle = true;
     self->sink.put = queue_event;
-    ring->sink = &self->sink;
+    network->sink = &self->sink;
     /* All tasks begin alike: no thread, and no pipe to wake them. */
     self->housekeeper = (struct task){ .cluster = self, .wake = { -1, -1 } };
     for (uint8_t i = 0; i < NODES_MAX; i++)
         self->node[i] = self->housekeeper;
 
-    return sys_pipe(self->bell) ? ERR_NONE : cluster_no_descriptor(info, "the cluster");
+    return sys_pipe(self->owner_wake) ? ERR_NONE : cluster_no_descriptor(info, "the cluster");
 }
 
-enum err cluster_watch_machine(struct cluster *self, struct err_info *info) {
-    return busy_watch_open(self, &self->busy_watch, info);
+enum err cluster_monitor_load(struct cluster *self, struct err_info *info) {
+    return load_monitor_open(self, &self->load_monitor, info);
 }
 
-void cluster_begin_time(struct cluster *self) {
-    /* Nothing is ever taken from `early`, so its commands fill the bytes from 0 to `end`. */
-    run_commands(self, (const void *)self->early.data,
-                 (int)(self->early.end / sizeof(struct command)));
+void cluster_start_clock(struct cluster *self) {
+    /* Nothing is ever taken from `early_commands`, so its commands fill the bytes from 0 to `end`.
+     */
+    run_commands(self, (const void *)self->early_commands.data,
+                 (int)(self->early_commands.end / sizeof(struct command)));
     lock(self);
-    self->begun = true;
+    self->has_started = true;
     unlock(self);
     cluster_pause(self, self->paused);
 }
@@ -394,8 +397,8 @@ void cluster_stop(struct cluster *self) {
         return;
 
     /* Its last reading needs a step. */
-    busy_watch_close(self->busy_watch);
-    self->busy_watch = NULL;
+    load_monitor_close(self->load_monitor);
+    self->load_monitor = NULL;
 
     lock(self);
     self->stopping = true;
@@ -406,21 +409,21 @@ void cluster_stop(struct cluster *self) {
 
     task_join(&self->housekeeper);
     /* Wake an owner that waits, so that it finds the end. */
-    cluster_ring_bell(self);
+    cluster_wake_owner(self);
 }
 
 void cluster_close(struct cluster *self) {
     cluster_stop(self);
-    self->ring->kind->close(self->ring);
+    self->network->kind->close(self->network);
     for (int end = 0; end < 2; end++) {
         for (uint8_t i = 0; i < NODES_MAX; i++)
             sys_close(&self->node[i].wake[end]);
         sys_close(&self->housekeeper.wake[end]);
-        sys_close(&self->bell[end]);
+        sys_close(&self->owner_wake[end]);
     }
 
     (void)pthread_mutex_destroy(&self->lock);
-    free(self->early.data);
+    free(self->early_commands.data);
     free(self->queue.data);
     /* The cluster is the first member of the struct that its kind has allocated: this frees
      * both. */

@@ -27,16 +27,17 @@
 #include "runtime/threads/sys.h"
 #include "runtime/threads/thread_files.h"
 
-#define STARVED_NS (2 * NS_PER_S)   /* longer than the burst in which nodes start */
-#define BACKLOG_NS NS_PER_S         /* cores that are full for so long do not catch up */
-#define PUNCTUAL_NS (5 * NS_PER_MS) /* a timer is this late on a quiet machine, too */
-#define SUSPENDED_NS (2 * NS_PER_S) /* a timer that is later than this was stopped */
-#define TELLING_NS (50 * NS_PER_MS) /* CPU time comes in ticks, which say nothing of less time */
+#define STARVED_NS (2 * NS_PER_S)      /* longer than the burst in which nodes start */
+#define BACKLOG_NS NS_PER_S            /* cores that are full for so long do not catch up */
+#define TIMER_SLACK_NS (5 * NS_PER_MS) /* a timer is this late on a quiet machine, too */
+#define SUSPENDED_NS (2 * NS_PER_S)    /* a timer that is later than this was stopped */
+#define INTERVAL_MIN_NS                                                                            \
+    (50 * NS_PER_MS) /* CPU time comes in ticks, which say nothing of less time */
 enum {
-    CROWDED_PERCENT = 35,  /* of our cores, taken by others */
-    FULL_PERCENT = 95,     /* taken by everybody, where others are expected */
-    WITHHELD_PERCENT = 25, /* of the time, by a hypervisor or a quota */
-    DEPTH_MAX = 64,        /* of the tree of processes */
+    CONTENDED_PERCENT = 35, /* of our cores, taken by others */
+    SATURATED_PERCENT = 95, /* taken by everybody, where others are expected */
+    WITHHELD_PERCENT = 25,  /* of the time, by a hypervisor or a quota */
+    DEPTH_MAX = 64,         /* of the tree of processes */
 };
 
 static bool expects_neighbours; /* set before any thread starts */
@@ -52,15 +53,15 @@ struct metered_thread {
     struct thread_files files;
     struct process_stat process;
     int64_t ran_ns, waited_ns; /* as the kernel has summed them up */
-    int64_t ahead_ns;          /* of a wait that lasts: counted here, but not yet by the kernel */
-    bool is_ready;             /* it was seen to be ready, and has not run since */
+    int64_t unaccounted_ns;    /* of a wait that lasts: counted here, but not yet by the kernel */
+    bool is_runnable;          /* it was seen to be ready, and has not run since */
     bool has_run;              /* between the last two readings */
     bool is_parent;            /* it had children at the last look */
 };
 
 /* What one reading finds. */
 struct reading {
-    struct core_totals totals;
+    struct cpu_totals totals;
     int64_t elapsed_ns; /* since the last one */
     int64_t ran_ns;     /* the CPU time of the threads that it has found, in that time */
     int64_t waited_ns;  /* all that can have held up a message on its way: see read_process() */
@@ -76,7 +77,7 @@ static int64_t number_after(const char *text, const char *key) {
 }
 
 /* Returns the sum of `count` numbers of a line, after `skipped` of its words. */
-static int64_t sum_of_words(const char *line, int skipped, int count) {
+static int64_t sum_of_fields(const char *line, int skipped, int count) {
     int64_t sum = 0;
     for (int i = 0; i < skipped + count; i++) {
         line += strspn(line, " ");
@@ -90,7 +91,7 @@ static int64_t sum_of_words(const char *line, int skipped, int count) {
 
 /* The same for ticks of the kernel's accounts, as nanoseconds. */
 static int64_t sum_of_ticks_ns(const char *line, int skipped, int count) {
-    return sum_of_words(line, skipped, count) * (NS_PER_S / sysconf(_SC_CLK_TCK));
+    return sum_of_fields(line, skipped, count) * (NS_PER_S / sysconf(_SC_CLK_TCK));
 }
 
 /* Returns the fields of a `stat` file from the state on.  The name before them may have blanks. */
@@ -100,18 +101,19 @@ static const char *stat_fields(const char *stat) {
 }
 
 /* Adds up the lines of /proc/stat for the cores that we may use. */
-static void read_cores(struct core_totals *out) {
+static void read_cores(struct cpu_totals *out) {
 #ifdef __linux__
     enum { USER = 1, INTERRUPTS = 6, STOLEN = 8 }; /* the places of words in a line */
     char line[256];
-    cpu_set_t ours;
-    FILE *file = sched_getaffinity(0, sizeof ours, &ours) == 0 ? fopen("/proc/stat", "re") : NULL;
+    cpu_set_t affinity;
+    FILE *file =
+        sched_getaffinity(0, sizeof affinity, &affinity) == 0 ? fopen("/proc/stat", "re") : NULL;
     if (file == NULL)
         return;
 
-    while (fgets(line, sizeof line, file) != NULL && text_starts(line, "cpu")) {
+    while (fgets(line, sizeof line, file) != NULL && text_starts_with(line, "cpu")) {
         const size_t core = strtoul(line + strlen("cpu"), NULL, 10);
-        if (text_starts(line, "cpu ") || !CPU_ISSET(core, &ours))
+        if (text_starts_with(line, "cpu ") || !CPU_ISSET(core, &affinity))
             continue;
 
         out->cores++;
@@ -135,7 +137,7 @@ static int64_t read_throttled_ns(const char *path) {
 
 /* Looks for a quota in the cgroup that follows `key` in the list of ours, and in those above it,
  * up to `root`.  A container sees only some of them. */
-static void find_quota(struct core_meter *self, const char *list, const char *key,
+static void find_quota(struct cpu_meter *self, const char *list, const char *key,
                        const char *root) {
     const char *group = strstr(list, key);
     if (group == NULL || self->cgroup_stat[0] != '\0')
@@ -176,7 +178,7 @@ static struct metered_thread *thread_at(const struct buffer *threads, size_t ind
 }
 
 /* Empties a list, and closes the files that it still owns. */
-static void forget_threads(struct buffer *threads) {
+static void clear_threads(struct buffer *threads) {
     for (size_t i = 0; i < thread_count(threads); i++)
         thread_files_close(&thread_at(threads, i)->files);
     threads->end = 0;
@@ -210,24 +212,24 @@ struct visit {
  *
  * The kernel adds a wait to its sum when the wait is over.  A thread that was ready at the last
  * reading and has not run since has waited all that time. */
-static void read_thread(struct core_meter *self, struct metered_thread *before, int64_t elapsed_ns,
+static void read_thread(struct cpu_meter *self, struct metered_thread *before, int64_t elapsed_ns,
                         struct visit *out) {
     struct metered_thread now = { .files = before->files, .is_parent = before->is_parent };
     char text[512], *rest;
     const bool exists = thread_files_read(&now.files, THREAD_SCHEDSTAT, text, sizeof text);
-    before->files = thread_files_of(now.files.process, now.files.thread, false);
+    before->files = thread_files_init(now.files.process, now.files.thread, false);
 
     now.ran_ns = strtoll(text, &rest, 10);
     now.waited_ns = strtoll(rest, NULL, 10);
     now.has_run = now.ran_ns != before->ran_ns || now.waited_ns != before->waited_ns;
-    int64_t waited_ns = now.waited_ns - before->waited_ns - before->ahead_ns;
-    if (!now.has_run && before->is_ready) {
+    int64_t waited_ns = now.waited_ns - before->waited_ns - before->unaccounted_ns;
+    if (!now.has_run && before->is_runnable) {
         waited_ns = elapsed_ns;
-        now.ahead_ns = before->ahead_ns + waited_ns;
-        now.is_ready = true;
-    } else if (!now.has_run && self->was_crowded) {
-        now.is_ready = thread_files_read(&now.files, THREAD_STAT, text, sizeof text) &&
-                       stat_fields(text)[0] == 'R';
+        now.unaccounted_ns = before->unaccounted_ns + waited_ns;
+        now.is_runnable = true;
+    } else if (!now.has_run && self->was_contended) {
+        now.is_runnable = thread_files_read(&now.files, THREAD_STAT, text, sizeof text) &&
+                          stat_fields(text)[0] == 'R';
     }
 
     /* Without memory it is left out, or the next reading would take all its past for new. */
@@ -244,7 +246,7 @@ static void read_thread(struct core_meter *self, struct metered_thread *before, 
 }
 
 /* Lists the threads of a process, and reads those that the visit lacks so far. */
-static void read_new_threads(struct core_meter *self, int64_t elapsed_ns, struct visit *out) {
+static void read_new_threads(struct cpu_meter *self, int64_t elapsed_ns, struct visit *out) {
     char path[40];
     snprintf(path, sizeof path, "/proc/%ld/task", out->process);
     DIR *folder = opendir(path);
@@ -256,7 +258,7 @@ static void read_new_threads(struct core_meter *self, int64_t elapsed_ns, struct
     const size_t known = thread_count(&self->threads) - out->first;
     for (const struct dirent *entry; (entry = readdir(folder)) != NULL;) {
         const long id = strtol(entry->d_name, NULL, 10);
-        struct metered_thread thread = { .files = thread_files_of(out->process, id, keeps_open) };
+        struct metered_thread thread = { .files = thread_files_init(out->process, id, keeps_open) };
         const bool is_known = known > 0 && bsearch(&thread, thread_at(&self->threads, out->first),
                                                    known, sizeof thread, compare_threads) != NULL;
         if (id > 0 && !is_known)
@@ -275,19 +277,19 @@ static struct process_stat read_process_stat(struct metered_thread *thread) {
     const char *fields = stat_fields(stat);
     return (struct process_stat){
         .cpu_ns = sum_of_ticks_ns(fields, CPU_TIMES, 4),
-        .resident_bytes = sum_of_words(fields, RESIDENT_PAGES, 1) * sysconf(_SC_PAGESIZE),
-        .threads = (size_t)sum_of_words(fields, THREADS, 1),
+        .resident_bytes = sum_of_fields(fields, RESIDENT_PAGES, 1) * sysconf(_SC_PAGESIZE),
+        .threads = (size_t)sum_of_fields(fields, THREADS, 1),
     };
 }
 
 /* Reads all threads of a process, and returns its `stat`.  That cannot have changed unless one of
  * them has run, and it tells whether there are new ones to look for. */
-static struct process_stat read_threads(struct core_meter *self, int64_t elapsed_ns,
+static struct process_stat read_threads(struct cpu_meter *self, int64_t elapsed_ns,
                                         struct visit *out) {
-    const size_t from = find_process(&self->before, out->process),
-                 until = find_process(&self->before, out->process + 1);
+    const size_t from = find_process(&self->previous_threads, out->process),
+                 until = find_process(&self->previous_threads, out->process + 1);
     for (size_t i = from; i < until; i++)
-        read_thread(self, thread_at(&self->before, i), elapsed_ns, out);
+        read_thread(self, thread_at(&self->previous_threads, i), elapsed_ns, out);
 
     if (thread_count(&self->threads) == out->first)
         read_new_threads(self, elapsed_ns, out);
@@ -299,7 +301,7 @@ static struct process_stat read_threads(struct core_meter *self, int64_t elapsed
     qsort(first, count, sizeof *first, compare_threads);
     const struct process_stat stat = from == until || out->has_changed
                                          ? read_process_stat(first)
-                                         : thread_at(&self->before, from)->process;
+                                         : thread_at(&self->previous_threads, from)->process;
     if (stat.threads != count)
         read_new_threads(self, elapsed_ns, out);
 
@@ -307,7 +309,7 @@ static struct process_stat read_threads(struct core_meter *self, int64_t elapsed
 }
 
 /* A process that gets another parent during a reading may be come upon twice. */
-static bool was_visited(const struct core_meter *self, long process) {
+static bool was_visited(const struct cpu_meter *self, long process) {
     for (size_t i = 0; i < thread_count(&self->threads); i++) {
         if (thread_at(&self->threads, i)->files.process == process)
             return true;
@@ -316,11 +318,11 @@ static bool was_visited(const struct core_meter *self, long process) {
     return false;
 }
 
-static void read_process(struct core_meter *self, long process, int depth, struct reading *out);
+static void read_process(struct cpu_meter *self, long process, int depth, struct reading *out);
 
 /* Reads the processes that a thread has started.  One that had none and has not run has none now,
  * unless it is the main thread, which inherits those of others. */
-static void read_children(struct core_meter *self, struct metered_thread *thread, int depth,
+static void read_children(struct cpu_meter *self, struct metered_thread *thread, int depth,
                           struct reading *out) {
     const bool is_main = thread->files.thread == thread->files.process;
     if (depth == DEPTH_MAX || !(is_main || thread->has_run || thread->is_parent))
@@ -337,10 +339,10 @@ static void read_children(struct core_meter *self, struct metered_thread *thread
 }
 
 /* Adds a process and its descendants to a reading. */
-static void read_process(struct core_meter *self, long process, int depth, struct reading *out) {
+static void read_process(struct cpu_meter *self, long process, int depth, struct reading *out) {
     struct visit visit = { .process = process, .first = thread_count(&self->threads) };
     const struct process_stat stat = read_threads(self, out->elapsed_ns, &visit);
-    out->totals.own_ns += stat.cpu_ns;
+    out->totals.tree_cpu_ns += stat.cpu_ns;
     out->totals.resident_bytes += stat.resident_bytes;
     out->ran_ns += visit.ran_ns;
 
@@ -357,17 +359,17 @@ static void read_process(struct core_meter *self, long process, int depth, struc
 }
 
 /* Takes a reading of the cores and of all our threads. */
-static struct reading read_all(struct core_meter *self) {
+static struct reading read_all(struct cpu_meter *self) {
     struct reading reading = { .totals.real_ns = sys_real_ns() };
     reading.elapsed_ns = reading.totals.real_ns - self->totals.real_ns;
     reading.totals.throttled_ns = read_throttled_ns(self->cgroup_stat);
     read_cores(&reading.totals);
 
-    const struct buffer spare = self->before;
-    self->before = self->threads;
+    const struct buffer spare = self->previous_threads;
+    self->previous_threads = self->threads;
     self->threads = spare;
     read_process(self, self->process, 0, &reading);
-    forget_threads(&self->before);
+    clear_threads(&self->previous_threads);
     if (thread_count(&self->threads) > 0)
         qsort(self->threads.data, thread_count(&self->threads), sizeof(struct metered_thread),
               compare_threads);
@@ -378,54 +380,54 @@ static struct reading read_all(struct core_meter *self) {
 /* ---- what counts ---- */
 
 /* Returns how long each core, on average, was withheld by a hypervisor since the last reading. */
-static int64_t stolen_ns(const struct core_meter *self, const struct core_totals *now) {
+static int64_t stolen_ns(const struct cpu_meter *self, const struct cpu_totals *now) {
     return now->cores > 0 ? (now->stolen_ns - self->totals.stolen_ns) / now->cores : 0;
 }
 
 /* Has anybody but us made the cores scarce since the last reading?  If that is unknown, yes. */
-static bool is_crowded(const struct core_meter *self, const struct reading *reading) {
-    const struct core_totals *before = &self->totals, *now = &reading->totals;
+static bool is_contended(const struct cpu_meter *self, const struct reading *reading) {
+    const struct cpu_totals *before = &self->totals, *now = &reading->totals;
     if (now->cores == 0)
         return true;
 
     /* The total of our processes falls when a member is killed, and then says nothing. */
-    if (reading->elapsed_ns < TELLING_NS || now->own_ns < before->own_ns)
-        return self->was_crowded;
+    if (reading->elapsed_ns < INTERVAL_MIN_NS || now->tree_cpu_ns < before->tree_cpu_ns)
+        return self->was_contended;
 
-    const int64_t own_ns = time_max(now->own_ns - before->own_ns, reading->ran_ns);
-    const int64_t others_ns = now->used_ns - before->used_ns - own_ns;
+    const int64_t tree_cpu_ns = time_max(now->tree_cpu_ns - before->tree_cpu_ns, reading->ran_ns);
+    const int64_t others_ns = now->used_ns - before->used_ns - tree_cpu_ns;
     const int64_t withheld_ns = stolen_ns(self, now) + now->throttled_ns - before->throttled_ns;
-    return 100 * others_ns >= CROWDED_PERCENT * reading->elapsed_ns * now->cores ||
+    return 100 * others_ns >= CONTENDED_PERCENT * reading->elapsed_ns * now->cores ||
            100 * withheld_ns >= WITHHELD_PERCENT * reading->elapsed_ns;
 }
 
 /* Has hardly a core been idle since the last reading, or has our quota been used up? */
-static bool is_full(const struct core_meter *self, const struct reading *reading) {
-    const struct core_totals *before = &self->totals, *now = &reading->totals;
-    const int64_t taken_ns = now->used_ns - before->used_ns + now->stolen_ns - before->stolen_ns;
-    return 100 * taken_ns >= FULL_PERCENT * reading->elapsed_ns * now->cores ||
+static bool is_saturated(const struct cpu_meter *self, const struct reading *reading) {
+    const struct cpu_totals *before = &self->totals, *now = &reading->totals;
+    const int64_t busy_ns = now->used_ns - before->used_ns + now->stolen_ns - before->stolen_ns;
+    return 100 * busy_ns >= SATURATED_PERCENT * reading->elapsed_ns * now->cores ||
            now->throttled_ns > before->throttled_ns;
 }
 
-void core_meter_expect_neighbours(void) {
+void cpu_meter_expect_neighbours(void) {
     expects_neighbours = true;
 }
 
-struct core_totals core_meter_read_cores(void) {
-    struct core_totals totals = { .real_ns = sys_real_ns() };
+struct cpu_totals cpu_meter_read_cores(void) {
+    struct cpu_totals totals = { .real_ns = sys_real_ns() };
     read_cores(&totals);
     return totals;
 }
 
-void core_meter_open_process(struct core_meter *self, long process) {
+void cpu_meter_open_process(struct cpu_meter *self, long process) {
     char text[2048];
-    *self = (struct core_meter){ .process = process, .was_crowded = true };
+    *self = (struct cpu_meter){ .process = process, .was_contended = true };
 
     /* A kernel that keeps no such sums has no file, or one of zeroes. */
-    self->kernel_tells = sys_read_file("/proc/self/schedstat", text, sizeof text) &&
-                         !text_starts(text, "0 0 0") &&
-                         access("/proc/thread-self/children", R_OK) == 0;
-    if (!self->kernel_tells)
+    self->has_schedstat = sys_read_file("/proc/self/schedstat", text, sizeof text) &&
+                          !text_starts_with(text, "0 0 0") &&
+                          access("/proc/thread-self/children", R_OK) == 0;
+    if (!self->has_schedstat)
         return;
 
     (void)sys_read_file("/proc/self/cgroup", text, sizeof text);
@@ -435,22 +437,22 @@ void core_meter_open_process(struct core_meter *self, long process) {
     self->totals = read_all(self).totals;
 }
 
-void core_meter_close(struct core_meter *self) {
-    forget_threads(&self->threads);
+void cpu_meter_close(struct cpu_meter *self) {
+    clear_threads(&self->threads);
     free(self->threads.data);
-    free(self->before.data);
-    *self = (struct core_meter){ 0 };
+    free(self->previous_threads.data);
+    *self = (struct cpu_meter){ 0 };
 }
 
-void core_meter_late(struct core_meter *self, int64_t late_ns) {
-    if (late_ns > PUNCTUAL_NS && late_ns < SUSPENDED_NS)
+void cpu_meter_add_lateness(struct cpu_meter *self, int64_t late_ns) {
+    if (late_ns > TIMER_SLACK_NS && late_ns < SUSPENDED_NS)
         self->late_ns += late_ns;
 }
 
-int64_t core_meter_read(struct core_meter *self) {
+int64_t cpu_meter_read(struct cpu_meter *self) {
     const int64_t late_ns = self->late_ns;
     self->late_ns = 0;
-    if (!self->kernel_tells)
+    if (!self->has_schedstat)
         return late_ns;
 
     const struct reading reading = read_all(self);
@@ -458,18 +460,18 @@ int64_t core_meter_read(struct core_meter *self) {
                               stolen_ns(self, &reading.totals);
     const bool is_starved = 2 * reading.longest_ns >= reading.elapsed_ns;
     self->starved_ns = is_starved ? self->starved_ns + reading.elapsed_ns : 0;
-    self->full_ns = is_full(self, &reading) ? self->full_ns + reading.elapsed_ns : 0;
-    self->was_crowded = is_crowded(self, &reading);
+    self->saturated_ns = is_saturated(self, &reading) ? self->saturated_ns + reading.elapsed_ns : 0;
+    self->was_contended = is_contended(self, &reading);
     self->totals = reading.totals;
 
     const bool is_brief =
-        expects_neighbours && self->full_ns < BACKLOG_NS && 2 * waited_ns < reading.elapsed_ns;
-    const bool counts = (self->was_crowded && !is_brief) || self->starved_ns >= STARVED_NS;
+        expects_neighbours && self->saturated_ns < BACKLOG_NS && 2 * waited_ns < reading.elapsed_ns;
+    const bool counts = (self->was_contended && !is_brief) || self->starved_ns >= STARVED_NS;
     return counts ? time_min(waited_ns, reading.elapsed_ns) : 0;
 }
 
-int64_t core_meter_read_process(struct core_meter *self) {
-    if (!self->kernel_tells)
+int64_t cpu_meter_read_process(struct cpu_meter *self) {
+    if (!self->has_schedstat)
         return 0;
 
     const struct reading reading = read_all(self);

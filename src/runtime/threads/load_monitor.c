@@ -23,24 +23,24 @@
 #define TIMER_NS (20 * NS_PER_MS)  /* of the timer whose lateness is measured, if that must do */
 #define NOTABLE_NS (2 * NS_PER_MS) /* less waiting between two readings is not worth an event */
 
-struct busy_watch {
+struct load_monitor {
     struct cluster *cluster;
     pthread_t thread;
     int quit[2]; /* a pipe, readable when the thread is to end */
-    struct core_meter meter;
+    struct cpu_meter meter;
     int64_t read_us; /* the cluster time of the last reading */
 };
 
 /* Sleeps until the next reading is due.  Returns false if it is to be the last. */
-static bool sleep_until_due(struct busy_watch *self) {
-    const int64_t sleep_ns = self->meter.kernel_tells ? READ_EVERY_NS : TIMER_NS;
+static bool sleep_until_due(struct load_monitor *self) {
+    const int64_t sleep_ns = self->meter.has_schedstat ? READ_EVERY_NS : TIMER_NS;
     struct pollfd quit = { .fd = self->quit[0], .events = POLLIN };
 
     for (int64_t slept_ns = 0; slept_ns < READ_EVERY_NS && quit.revents == 0;) {
         const int64_t from_ns = sys_real_ns();
         (void)sys_poll(&quit, 1, sleep_ns);
         const int64_t took_ns = sys_real_ns() - from_ns;
-        core_meter_late(&self->meter, took_ns - sleep_ns);
+        cpu_meter_add_lateness(&self->meter, took_ns - sleep_ns);
         slept_ns += took_ns;
     }
 
@@ -48,19 +48,19 @@ static bool sleep_until_due(struct busy_watch *self) {
 }
 
 /* Takes a reading, and emits an event if there was waiting to speak of. */
-static void report_waiting(struct busy_watch *self) {
+static void report_waiting(struct load_monitor *self) {
     struct cluster *cluster = self->cluster;
-    const int64_t waited_ns = core_meter_read(&self->meter);
+    const int64_t waited_ns = cpu_meter_read(&self->meter);
     if (!cluster_begin_step(cluster))
         return;
 
-    const int64_t now_us = cluster->ring->now_us;
-    if (waited_ns >= NOTABLE_NS && (now_us > self->read_us || !cluster->begun)) {
+    const int64_t now_us = cluster->network->now_us;
+    if (waited_ns >= NOTABLE_NS && (now_us > self->read_us || !cluster->has_started)) {
         struct event event;
         make_event(&event, now_us, EVENT_BUSY, NODE_NONE);
         event.span_from_us = self->read_us;
         /* In slow motion a wait costs less cluster time. */
-        event.core_wait_us = waited_ns * cluster->pacer.permille / NS_PER_MS;
+        event.cpu_wait_us = waited_ns * cluster->pacer.permille / NS_PER_MS;
         cluster->sink.put(&cluster->sink, &event);
     }
 
@@ -68,52 +68,53 @@ static void report_waiting(struct busy_watch *self) {
     cluster_end_step(cluster);
 }
 
-static void *run_watch(void *argument) {
-    struct busy_watch *self = argument;
+static void *run_monitor(void *argument) {
+    struct load_monitor *self = argument;
 #ifdef __linux__
     (void)pthread_setname_np(pthread_self(), "the busy watch");
 #endif
-    for (bool goes_on = true; goes_on;) {
-        goes_on = sleep_until_due(self);
+    for (bool is_running = true; is_running;) {
+        is_running = sleep_until_due(self);
         report_waiting(self);
     }
 
     return NULL;
 }
 
-static void free_watch(struct busy_watch *self) {
-    core_meter_close(&self->meter);
+static void free_monitor(struct load_monitor *self) {
+    cpu_meter_close(&self->meter);
     sys_close(&self->quit[0]);
     sys_close(&self->quit[1]);
     free(self);
 }
 
-enum err busy_watch_open(struct cluster *cluster, struct busy_watch **out, struct err_info *info) {
-    struct busy_watch *self = calloc(1, sizeof *self);
+enum err load_monitor_open(struct cluster *cluster, struct load_monitor **out,
+                           struct err_info *info) {
+    struct load_monitor *self = calloc(1, sizeof *self);
     *out = NULL;
     if (self == NULL)
         return cluster_no_memory(info);
 
     enum err err = ERR_NONE;
     self->cluster = cluster;
-    core_meter_open_process(&self->meter, getpid());
+    cpu_meter_open_process(&self->meter, getpid());
     if (!sys_pipe(self->quit))
         err = cluster_no_descriptor(info, "measuring the load");
-    else if (!sys_thread(&self->thread, run_watch, self))
+    else if (!sys_thread(&self->thread, run_monitor, self))
         err = cluster_no_thread(info, "measuring the load");
 
     if (err == ERR_NONE)
         *out = self;
     else
-        free_watch(self);
+        free_monitor(self);
     return err;
 }
 
-void busy_watch_close(struct busy_watch *self) {
+void load_monitor_close(struct load_monitor *self) {
     if (self == NULL)
         return;
 
     (void)!write(self->quit[1], "", 1);
     ENSURE(pthread_join(self->thread, NULL) == 0);
-    free_watch(self);
+    free_monitor(self);
 }

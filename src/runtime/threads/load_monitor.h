@@ -4,11 +4,12 @@
 #include "core/base/error.h"
 
 struct cluster;
-struct busy_watch;
+struct load_monitor;
 
 /* Starts to watch, and sets *out, which the caller owns.
  * Errors: ERR_NO_MEMORY, ERR_NO_FD, ERR_NO_THREAD. */
-enum err busy_watch_open(struct cluster *cluster, struct busy_watch **out, struct err_info *info);
+enum err load_monitor_open(struct cluster *cluster, struct load_monitor **out,
+                           struct err_info *info);
 /* Reports the waiting up to now, if the cluster still makes steps, and frees the watch.  Call it
  * without the cluster's lock.  NULL is allowed. */
-void busy_watch_close(struct busy_watch *self);
+void load_monitor_close(struct load_monitor *self);

@@ -51,21 +51,21 @@ struct channel {
 struct threads {
     struct cluster base;
     struct node_kind kind;
-    struct ring ring;
+    struct network network;
     struct rng rng;
     struct channel channel[NODES_MAX];
 };
 
 /* Returns the cluster of which this ring is a member. */
-static struct threads *threads_of(struct ring *ring) {
-    return (struct threads *)((char *)ring - offsetof(struct threads, ring));
+static struct threads *threads_of(struct network *network) {
+    return (struct threads *)((char *)network - offsetof(struct threads, network));
 }
 
 /* ---- channels ----------------------------------------------------------------------- */
 
 /* The ring's transport: writes a frame into its receiver's pipe.  Returns false if that is full. */
-static bool send_frame(struct ring *ring, const struct frame *frame) {
-    const int fd = threads_of(ring)->channel[frame->to].pipe[1];
+static bool send_frame(struct network *network, const struct frame *frame) {
+    const int fd = threads_of(network)->channel[frame->to].pipe[1];
     return write(fd, frame, sizeof *frame) == sizeof *frame;
 }
 
@@ -109,7 +109,7 @@ static void read_pipe(struct threads *self, uint8_t node) {
         bytes = read(channel->pipe[0], frames, sizeof frames);
         for (ssize_t i = 0; i < bytes / (ssize_t)sizeof *frames; i++) {
             if (!inbox_insert(channel, &frames[i]))
-                ring_drop(&self->ring, &frames[i], node, DROP_FULL);
+                network_drop(&self->network, &frames[i], node, DROP_FULL);
         }
     } while (bytes == sizeof frames);
 }
@@ -126,12 +126,12 @@ static int64_t next_frame_us(const struct channel *self) {
  * sleep until it is woken. */
 static int64_t node_work(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
-    struct ring *ring = &self->ring;
+    struct network *network = &self->network;
     const uint8_t node = (uint8_t)(task - self->base.node);
     struct channel *channel = &self->channel[node];
 
     /* Before time begins, or while the node is paused, its frames stay in the pipe. */
-    if (!self->base.begun || !ring_runs(ring, node))
+    if (!self->base.has_started || !network_is_running(network, node))
         return -1;
 
     read_pipe(self, node);
@@ -139,24 +139,24 @@ static int64_t node_work(struct task *task) {
     /* Its timers are those of the election and, for a leader, its next write.  Each is
      * TIME_NEVER if there is none, and may be in the past. */
     const int64_t timer_us =
-        time_min(ring_next_time_us(ring, node), ring_next_leader_write_us(ring, node));
+        time_min(network_next_timer_us(network, node), network_next_leader_write_us(network, node));
     const int64_t next_us = time_min(frame_us, timer_us);
 
-    if (next_us > ring->now_us) {
+    if (next_us > network->now_us) {
         task_watch(task, channel->pipe[0], POLLIN);
         return pacer_wait_ns(&self->base.pacer, next_us, self->base.pacer.read_ns);
     }
 
-    const int writes_before = ring->write_count;
+    const int writes_before = network->write_count;
     if (frame_us <= timer_us)
-        ring_receive(ring, &channel->inbox[channel->first++]);
+        network_receive(network, &channel->inbox[channel->first++]);
     else
-        ring_time(ring, node);
+        network_run_timers(network, node);
 
     /* This sends a write only if the node leads and one is due.  The housekeeper delivers it to
      * the shared resource, and must be woken to learn when it arrives. */
-    ring_leader_write(ring, node);
-    if (ring->write_count != writes_before)
+    network_leader_write(network, node);
+    if (network->write_count != writes_before)
         task_wake(&self->base.housekeeper);
     return 0;
 }
@@ -168,21 +168,22 @@ static int64_t node_work(struct task *task) {
 static int64_t housekeeper_work(struct task *task) {
     struct threads *self = (struct threads *)task->cluster;
     const struct pacer *pacer = &self->base.pacer;
-    struct ring *ring = &self->ring;
+    struct network *network = &self->network;
 
-    ring_update_membership(ring);
-    while (ring_next_write_us(ring) <= ring->now_us)
-        ring_write_arrives(ring);
+    network_update_membership(network);
+    while (network_next_write_us(network) <= network->now_us)
+        network_deliver_write(network);
 
-    int64_t next_us = time_min(active_next_us(&ring->active), ring_next_write_us(ring));
-    for (uint8_t node = 0; node < ring->config.nodes; node++) {
+    int64_t next_us =
+        time_min(membership_next_change_us(&network->membership), network_next_write_us(network));
+    for (uint8_t node = 0; node < network->config.nodes; node++) {
         struct channel *channel = &self->channel[node];
-        if (ring->node[node].alive)
+        if (network->node[node].alive)
             continue;
 
         read_pipe(self, node);
-        while (next_frame_us(channel) <= ring->now_us)
-            ring_receive(ring, &channel->inbox[channel->first++]); /* which drops it */
+        while (next_frame_us(channel) <= network->now_us)
+            network_receive(network, &channel->inbox[channel->first++]); /* which drops it */
         next_us = time_min(next_us, next_frame_us(channel));
         task_watch(task, channel->pipe[0], POLLIN);
     }
@@ -204,7 +205,7 @@ static enum err start_node(struct threads *self, uint8_t node, struct err_info *
     if (err != ERR_NONE || !cluster_begin_step(&self->base))
         return err;
 
-    ring_start(&self->ring, node);
+    network_start(&self->network, node);
     cluster_end_step(&self->base);
     task_wake(task);
     return ERR_NONE;
@@ -212,10 +213,10 @@ static enum err start_node(struct threads *self, uint8_t node, struct err_info *
 
 /* Passes a command on to the election.  A kill first tells the node's thread to quit, so that
  * the node does nothing from the moment of the command on; end_node() completes the kill. */
-static void on_command(struct ring *ring, uint8_t node, const struct command *command) {
+static void on_command(struct network *network, uint8_t node, const struct command *command) {
     if (command_kills(command->kind))
-        threads_of(ring)->base.node[node].quit = true;
-    elect_nodes.command(ring, node, command);
+        threads_of(network)->base.node[node].quit = true;
+    elect_node_kind.command(network, node, command);
 }
 
 /* Waits for the thread of a killed node to end; only then does the node count as dead.  Frames
@@ -227,34 +228,34 @@ static void end_node(struct threads *self, uint8_t node) {
         return;
 
     read_pipe(self, node);
-    while (next_frame_us(channel) <= self->ring.now_us)
-        ring_drop(&self->ring, &channel->inbox[channel->first++], node, DROP_DOWN);
-    ring_kill(&self->ring, node);
+    while (next_frame_us(channel) <= self->network.now_us)
+        network_drop(&self->network, &channel->inbox[channel->first++], node, DROP_DOWN);
+    network_kill(&self->network, node);
     cluster_end_step(&self->base);
 }
 
 /* Ends or starts the threads of the nodes that a KILL or REVIVE names.  It runs without the
  * lock, because it waits for threads.  An error is left in ring->err. */
-static void change_lives(struct ring *ring, const struct command *command) {
-    struct threads *self = threads_of(ring);
-    for (uint8_t node = 0; node < ring->config.nodes && ring->err == ERR_NONE; node++) {
+static void kill_or_revive(struct network *network, const struct command *command) {
+    struct threads *self = threads_of(network);
+    for (uint8_t node = 0; node < network->config.nodes && network->err == ERR_NONE; node++) {
         /* Only the owner's thread, which is this one, starts and joins tasks.  Killing a dead
          * node or reviving a live one does nothing. */
         const bool running = self->base.node[node].running;
-        if (!set_has(command->who, node))
+        if (!set_has(command->nodes, node))
             continue;
         if (command_kills(command->kind) && running)
             end_node(self, node);
         if (command->kind == COMMAND_REVIVE && !running)
-            ring->err = start_node(self, node, &ring->info);
+            network->err = start_node(self, node, &network->info);
     }
 }
 
 /* Closes the pipes of all nodes, as far as they were opened. */
-static void close_pipes(struct ring *ring) {
+static void close_pipes(struct network *network) {
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        sys_close(&threads_of(ring)->channel[node].pipe[0]);
-        sys_close(&threads_of(ring)->channel[node].pipe[1]);
+        sys_close(&threads_of(network)->channel[node].pipe[0]);
+        sys_close(&threads_of(network)->channel[node].pipe[1]);
     }
 }
 
@@ -273,16 +274,16 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
     /* The nodes are those of the built-in election, but their lives are threads and their links
      * are pipes. */
     rng_init(&self->rng, header->seed);
-    self->kind = elect_nodes;
+    self->kind = elect_node_kind;
     self->kind.command = on_command;
-    self->kind.change_lives = change_lives;
+    self->kind.kill_or_revive = kill_or_revive;
     self->kind.close = close_pipes;
-    ring_init(&self->ring, &header->elect);
-    self->ring.kind = &self->kind;
-    self->ring.rng = &self->rng;
-    self->ring.transport = send_frame;
+    network_init(&self->network, &header->elect);
+    self->network.kind = &self->kind;
+    self->network.rng = &self->rng;
+    self->network.transport = send_frame;
 
-    enum err err = cluster_init(&self->base, &self->ring, info);
+    enum err err = cluster_init(&self->base, &self->network, info);
     for (uint8_t node = 0; node < header->elect.nodes && err == ERR_NONE; node++) {
         if (sys_pipe(self->channel[node].pipe))
             err = start_node(self, node, info);
@@ -297,7 +298,7 @@ enum err threads_open(const struct trace_header *header, struct cluster **out,
         return err;
     }
 
-    cluster_begin_time(&self->base);
+    cluster_start_clock(&self->base);
     *out = &self->base;
     return ERR_NONE;
 }

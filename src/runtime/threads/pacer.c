@@ -43,7 +43,7 @@ static void apply_change(struct pacer *self) {
         self->real_ns = real_at(self, self->change_us);
         self->cluster_us = self->change_us;
     }
-    self->permille = self->then;
+    self->permille = self->later_permille;
     self->change_us = TIME_NEVER;
 }
 
@@ -58,7 +58,7 @@ int64_t pacer_read(struct pacer *self, int64_t real_ns) {
         /* Moving the origin by the gap keeps cluster time where it was.  A running cluster reads
          * the clock more often than PACER_GAP_NS (250 ms). */
         self->real_ns += gap_ns;
-        self->left_out_ns += gap_ns;
+        self->skipped_ns += gap_ns;
     }
 
     if (self->change_us <= cluster_at(self, real_ns))
@@ -92,12 +92,13 @@ void pacer_pause(struct pacer *self, bool paused, int64_t real_ns) {
     self->limit_us = TIME_NEVER;
 }
 
-void pacer_speed(struct pacer *self, uint32_t permille, int64_t change_us, uint32_t then,
-                 int64_t real_ns) {
+void pacer_set_speed(struct pacer *self, uint32_t permille, int64_t change_us,
+                     uint32_t later_permille, int64_t real_ns) {
     rebase(self, real_ns);
     /* The bounds keep a speed above 0, by which real_at() divides, and the products small. */
     self->permille = (uint32_t)time_min(time_max(permille, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
-    self->then = (uint32_t)time_min(time_max(then, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
+    self->later_permille =
+        (uint32_t)time_min(time_max(later_permille, PACER_PERMILLE_MIN), PACER_PERMILLE_MAX);
     self->change_us = change_us;
 }
 
@@ -114,12 +115,12 @@ void pacer_run_for(struct pacer *self, int64_t us, int64_t real_ns) {
 
 void pacer_report_gap(struct pacer *self, int64_t now_us, struct event_sink *sink) {
     struct event event;
-    if (self->left_out_ns == 0)
+    if (self->skipped_ns == 0)
         return;
 
     make_event(&event, now_us, EVENT_CLOCK, NODE_NONE);
-    event.left_out_us = self->left_out_ns / 1000;
-    self->left_out_ns = 0;
+    event.skipped_us = self->skipped_ns / 1000;
+    self->skipped_ns = 0;
     sink->put(sink, &event);
 }
 
@@ -128,14 +129,14 @@ int64_t pacer_wait_ns(const struct pacer *self, int64_t cluster_us, int64_t real
         return -1;
 
     /* Work on a copy, which takes the planned change of speed if that comes before the target. */
-    struct pacer then = *self;
-    if (then.change_us <= cluster_at(&then, real_ns))
-        apply_change(&then);
-    cluster_us = time_min(cluster_us, cluster_at(&then, real_ns) + WAIT_US_MAX);
-    if (cluster_us > then.change_us)
-        apply_change(&then);
-    if (cluster_us <= then.cluster_us)
+    struct pacer copy = *self;
+    if (copy.change_us <= cluster_at(&copy, real_ns))
+        apply_change(&copy);
+    cluster_us = time_min(cluster_us, cluster_at(&copy, real_ns) + WAIT_US_MAX);
+    if (cluster_us > copy.change_us)
+        apply_change(&copy);
+    if (cluster_us <= copy.cluster_us)
         return 0;
 
-    return time_max(real_at(&then, cluster_us) - real_ns, 0);
+    return time_max(real_at(&copy, cluster_us) - real_ns, 0);
 }

@@ -20,9 +20,9 @@
 /* A run can need over 128 KiB.  ThreadSanitizer keeps some 800 KiB of its own on each stack. */
 enum { STACK_BYTES = 2 * 1024 * 1024 };
 
-/* How far clock_pass() has moved the clock, and whether nothing else moves it. */
-static _Atomic int64_t leap_ns;
-static _Atomic bool still;
+/* How far clock_advance() has moved the clock, and whether nothing else moves it. */
+static _Atomic int64_t advanced_ns;
+static _Atomic bool is_manual;
 
 int64_t sys_real_ns(void) {
     struct timespec now;
@@ -31,25 +31,25 @@ int64_t sys_real_ns(void) {
 }
 
 int64_t sys_now_ns(void) {
-    return still ? leap_ns : sys_real_ns() + leap_ns;
+    return is_manual ? advanced_ns : sys_real_ns() + advanced_ns;
 }
 
-int64_t sys_day_us(void) {
+int64_t sys_wall_clock_us(void) {
     struct timespec now = { 0 };
     (void)clock_gettime(CLOCK_REALTIME, &now);
     return now.tv_sec * US_PER_S + now.tv_nsec / 1000;
 }
 
-void clock_still(void) {
-    still = true;
+void clock_set_manual(void) {
+    is_manual = true;
 }
 
-bool clock_is_still(void) {
-    return still;
+bool clock_is_manual(void) {
+    return is_manual;
 }
 
-void clock_pass(int64_t us) {
-    leap_ns += us * 1000;
+void clock_advance(int64_t us) {
+    advanced_ns += us * 1000;
 }
 
 void sys_close(int *fd) {
@@ -124,7 +124,7 @@ bool sys_thread(pthread_t *out, void *(*run)(void *), void *argument) {
     return error == 0;
 }
 
-const char *sys_why_no_threads(void) {
+const char *sys_threads_unavailable_reason(void) {
     return NULL;
 }
 

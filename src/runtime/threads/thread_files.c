@@ -8,9 +8,9 @@
 
 #include "runtime/threads/sys.h"
 
-enum { SPARE_FDS = 512 }; /* these are left for everything else */
+enum { RESERVED_FDS = 512 }; /* these are left for everything else */
 
-struct thread_files thread_files_of(long process, long thread, bool keeps_open) {
+struct thread_files thread_files_init(long process, long thread, bool keeps_open) {
     struct thread_files files = { .process = process, .thread = thread, .keeps_open = keeps_open };
     for (int i = 0; i < THREAD_FILE_COUNT; i++)
         files.fd[i] = -1;
@@ -35,9 +35,9 @@ static int open_file(const struct thread_files *self, enum thread_file which) {
 }
 
 /* A new descriptor has the lowest free number, which so tells how many are in use. */
-static bool can_be_spared(int fd) {
+static bool can_cache(int fd) {
     struct rlimit limit;
-    return getrlimit(RLIMIT_NOFILE, &limit) == 0 && (rlim_t)fd + SPARE_FDS < limit.rlim_cur;
+    return getrlimit(RLIMIT_NOFILE, &limit) == 0 && (rlim_t)fd + RESERVED_FDS < limit.rlim_cur;
 }
 
 bool thread_files_read(struct thread_files *self, enum thread_file which, char *out, size_t bytes) {
@@ -47,7 +47,7 @@ bool thread_files_read(struct thread_files *self, enum thread_file which, char *
         *fd = open_file(self, which);
 
     const ssize_t length = *fd >= 0 ? pread(*fd, out, bytes - 1, 0) : -1;
-    if (length < 0 || (is_new && !(self->keeps_open && can_be_spared(*fd))))
+    if (length < 0 || (is_new && !(self->keeps_open && can_cache(*fd))))
         sys_close(fd);
 
     out[length > 0 ? length : 0] = '\0';

@@ -20,7 +20,7 @@ struct thread_files {
 };
 
 /* Opens nothing yet. */
-struct thread_files thread_files_of(long process, long thread, bool keeps_open);
+struct thread_files thread_files_init(long process, long thread, bool keeps_open);
 void thread_files_close(struct thread_files *self);
 
 /* Reads the beginning of a file as a string.  Returns false if it is empty, or the thread is gone.

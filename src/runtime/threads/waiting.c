@@ -16,7 +16,7 @@
 #include "core/describe/compact.h"
 #include "runtime/threads/sys.h"
 
-#define LOOK_NS (100 * NS_PER_MS)
+#define REFRESH_NS (100 * NS_PER_MS)
 #define NOTICE_US (10 * US_PER_S)    /* a shorter wait is not worth a word */
 #define REDRAW_US (200 * US_PER_MS)  /* between two lines on a terminal, */
 #define LOG_EVERY_US (60 * US_PER_S) /* and elsewhere */
@@ -25,12 +25,12 @@
 #define CURSOR_UP "\033[A"
 
 enum { WAITS_MAX = 16 }; /* further ones are not told, but one of these is */
-enum { LINE_BYTES = 2 * WAITING_BYTES + 100, USUAL_COLUMNS = 80, USUAL_ROWS = 24 };
+enum { LINE_BYTES = 2 * WAITING_BYTES + 100, DEFAULT_COLUMNS = 80, DEFAULT_ROWS = 24 };
 
 struct wait_entry {
     uint64_t number; /* in the order of their beginning; 0: the slot is free */
     int64_t since_us, limit_us;
-    char what[WAITING_BYTES];
+    char description[WAITING_BYTES];
 };
 
 static atomic_bool is_drawn;   /* the terminal is ours from the cursor's line on */
@@ -38,14 +38,15 @@ static atomic_bool must_yield; /* other output has begun since the line was last
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER; /* guards all that follows */
 static struct wait_entry entries[WAITS_MAX];
-static uint64_t begun;
+static uint64_t wait_count;
 static char headline[WAITING_BYTES], task_lines[WAITING_TASKS_BYTES];
 static bool is_on, is_terminal, has_thread, has_warned;
 static pthread_t thread;
 static int wake[2]; /* the thread's pipe */
 static int64_t notice_us = NOTICE_US;
-static int64_t every_us, due_us;                        /* of the line */
-static void (*taker)(const char *what, bool is_urgent); /* instead of the thread, or NULL */
+static int64_t every_us, due_us; /* of the line */
+static void (*redirect)(const char *description,
+                        bool is_urgent); /* instead of the thread, or NULL */
 
 static int64_t real_us(void) {
     return sys_real_ns() / 1000;
@@ -69,11 +70,12 @@ static struct short_text whole_seconds(int64_t us) {
     return short_format("%lld s", (long long)((us + US_PER_S / 2) / US_PER_S));
 }
 
-void waiting_describe(const char *what, int64_t waited_us, int64_t limit_us, struct text *out) {
+void waiting_describe(const char *description, int64_t waited_us, int64_t limit_us,
+                      struct text *out) {
     text_addf(out, "still waiting after %s", whole_seconds(waited_us).data);
     if (limit_us != TIME_NEVER)
         text_addf(out, " (at most %s)", whole_seconds(limit_us).data);
-    text_addf(out, " for %s", what);
+    text_addf(out, " for %s", description);
 }
 
 struct terminal_extent {
@@ -86,7 +88,7 @@ static struct terminal_extent terminal_size(void) {
     if (ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_row > 0)
         return (struct terminal_extent){ size.ws_row, size.ws_col };
 #endif
-    return (struct terminal_extent){ USUAL_ROWS, USUAL_COLUMNS };
+    return (struct terminal_extent){ DEFAULT_ROWS, DEFAULT_COLUMNS };
 }
 
 /* Appends a line, cut to the width, and returns the number of rows that it adds below.  An error at
@@ -131,11 +133,11 @@ static int add_task_rows(struct terminal_extent size, struct text *out) {
 
 /* Lines are cut so that none wraps.  The cursor returns to the first, from where all can be erased
  * even after a resize. */
-static void draw(const char *words) {
+static void draw(const char *message) {
     const struct terminal_extent size = terminal_size();
     struct text screen = text_local(LINE_BYTES + 2 * WAITING_TASKS_BYTES);
     text_add(&screen, "\r");
-    int rows = add_fitted(words, size.columns, true, &screen);
+    int rows = add_fitted(message, size.columns, true, &screen);
 
     rows += add_task_rows(size, &screen);
     text_add(&screen, ERASE_BELOW);
@@ -155,9 +157,9 @@ static void add_first_task(struct text *out) {
     }
 }
 
-static void put_message(const char *beginning, const char *words) {
+static void put_message(const char *prefix, const char *message) {
     struct text line = text_local(LINE_BYTES + 40);
-    text_addf(&line, "ringleader: %s%s", beginning, words);
+    text_addf(&line, "ringleader: %s%s", prefix, message);
     text_add(&line, "\n");
     put(line.data);
 }
@@ -174,9 +176,9 @@ static const struct wait_entry *newest(int64_t before_us) {
 }
 
 /* Shows the line if it is due, and if there is something to say. */
-static void look(void) {
+static void refresh(void) {
     const int64_t now_us = real_us();
-    if (!is_on || taker != NULL || now_us < due_us)
+    if (!is_on || redirect != NULL || now_us < due_us)
         return;
 
     struct text line = text_local(LINE_BYTES);
@@ -186,7 +188,7 @@ static void look(void) {
         add_first_task(&line);
     if (wait != NULL) {
         text_add(&line, line.length > 0 ? "; " : "");
-        waiting_describe(wait->what, now_us - wait->since_us, wait->limit_us, &line);
+        waiting_describe(wait->description, now_us - wait->since_us, wait->limit_us, &line);
     }
     if (line.length == 0)
         return;
@@ -198,19 +200,19 @@ static void look(void) {
         draw(line.data);
 }
 
-void waiting_headline(const char *words, int64_t left_us, const char *tasks) {
+void waiting_set_headline(const char *message, int64_t left_us, const char *tasks) {
     pthread_mutex_lock(&lock);
-    struct text text = text_in(headline, sizeof headline);
-    text_addf(&text, "%s", words);
+    struct text text = text_init(headline, sizeof headline);
+    text_addf(&text, "%s", message);
     if (left_us != TIME_NEVER && left_us >= US_PER_S)
-        text_addf(&text, ", about %s left", words_duration(left_us).data);
+        text_addf(&text, ", about %s left", compact_duration(left_us).data);
     text_copy(task_lines, sizeof task_lines, tasks);
 
-    look();
+    refresh();
     pthread_mutex_unlock(&lock);
 }
 
-void waiting_end_headline(void) {
+void waiting_clear_headline(void) {
     pthread_mutex_lock(&lock);
     headline[0] = task_lines[0] = '\0';
     erase_line();
@@ -227,11 +229,11 @@ void waiting_erase(void) {
     pthread_mutex_unlock(&lock);
 }
 
-void waiting_warn(const char *what) {
+void waiting_warn(const char *description) {
     pthread_mutex_lock(&lock);
-    if (is_on && taker == NULL && !has_warned) {
+    if (is_on && redirect == NULL && !has_warned) {
         erase_line();
-        put_message("still waiting for ", what);
+        put_message("still waiting for ", description);
         has_warned = true;
     }
     pthread_mutex_unlock(&lock);
@@ -240,12 +242,12 @@ void waiting_warn(const char *what) {
 /* ---- the thread ---- */
 
 /* The body of the thread, which ends when the other end of its pipe is closed. */
-static void *watch(void *unused) {
+static void *run_refresh_thread(void *unused) {
     struct pollfd closed = { .fd = wake[0], .events = POLLIN };
     while (closed.revents == 0) {
-        (void)sys_poll(&closed, 1, LOOK_NS);
+        (void)sys_poll(&closed, 1, REFRESH_NS);
         pthread_mutex_lock(&lock);
-        look();
+        refresh();
         pthread_mutex_unlock(&lock);
     }
 
@@ -253,11 +255,11 @@ static void *watch(void *unused) {
 }
 
 /* Starts the thread unless it runs.  The command works without it, so a failure is no error. */
-static void need_thread(void) {
+static void ensure_thread(void) {
     if (has_thread || !sys_pipe(wake))
         return;
 
-    has_thread = sys_thread(&thread, watch, NULL);
+    has_thread = sys_thread(&thread, run_refresh_thread, NULL);
     if (!has_thread) {
         sys_close(&wake[0]);
         sys_close(&wake[1]);
@@ -279,11 +281,11 @@ void waiting_stop_thread(void) {
 
 /* ---- waits ---- */
 
-void waiting_start_telling(struct waiting_style style) {
+void waiting_enable(struct waiting_style style) {
     pthread_mutex_lock(&lock);
     is_terminal = style.is_terminal;
-    notice_us = style.after_us > 0 ? style.after_us : NOTICE_US;
-    every_us = style.after_us > 0 ? style.after_us : LOG_EVERY_US;
+    notice_us = style.delay_us > 0 ? style.delay_us : NOTICE_US;
+    every_us = style.delay_us > 0 ? style.delay_us : LOG_EVERY_US;
     if (is_terminal)
         every_us = REDRAW_US;
 
@@ -292,7 +294,7 @@ void waiting_start_telling(struct waiting_style style) {
     pthread_mutex_unlock(&lock);
 }
 
-void waiting_stop_telling(void) {
+void waiting_disable(void) {
     pthread_mutex_lock(&lock);
     is_on = false;
     erase_line();
@@ -300,8 +302,8 @@ void waiting_stop_telling(void) {
     waiting_stop_thread();
 }
 
-void waiting_hand_over(void (*take)(const char *what, bool is_urgent)) {
-    taker = take;
+void waiting_redirect(void (*callback)(const char *description, bool is_urgent)) {
+    redirect = callback;
     is_on = true;
     is_drawn = false;
 }
@@ -310,7 +312,7 @@ int64_t waiting_notice_us(void) {
     return notice_us;
 }
 
-struct wait_handle waiting_begin(const char *what, int64_t limit_us) {
+struct wait_handle waiting_begin(const char *description, int64_t limit_us) {
     struct wait_handle self = { 0 };
     pthread_mutex_lock(&lock);
 
@@ -318,34 +320,36 @@ struct wait_handle waiting_begin(const char *what, int64_t limit_us) {
         if (entries[i].number != 0)
             continue;
 
-        entries[i] =
-            (struct wait_entry){ .number = ++begun, .since_us = real_us(), .limit_us = limit_us };
-        text_copy(entries[i].what, sizeof entries[i].what, what);
+        entries[i] = (struct wait_entry){ .number = ++wait_count,
+                                          .since_us = real_us(),
+                                          .limit_us = limit_us };
+        text_copy(entries[i].description, sizeof entries[i].description, description);
         self.slot = i + 1;
-        if (taker != NULL)
-            taker(what, false);
+        if (redirect != NULL)
+            redirect(description, false);
         else
-            need_thread();
+            ensure_thread();
     }
 
     pthread_mutex_unlock(&lock);
     return self;
 }
 
-void waiting_update(struct wait_handle self, const char *what, int64_t limit_us, bool is_urgent) {
+void waiting_update(struct wait_handle self, const char *description, int64_t limit_us,
+                    bool is_urgent) {
     if (self.slot == 0)
         return;
 
     struct wait_entry *entry = &entries[self.slot - 1];
     pthread_mutex_lock(&lock);
-    text_copy(entry->what, sizeof entry->what, what);
+    text_copy(entry->description, sizeof entry->description, description);
     entry->limit_us = limit_us;
-    if (taker != NULL)
-        taker(what, is_urgent);
+    if (redirect != NULL)
+        redirect(description, is_urgent);
     pthread_mutex_unlock(&lock);
 
     if (is_urgent)
-        waiting_warn(what);
+        waiting_warn(description);
 }
 
 void waiting_end(struct wait_handle *self) {
@@ -355,8 +359,8 @@ void waiting_end(struct wait_handle *self) {
 
     pthread_mutex_lock(&lock);
     entries[self->slot - 1].number = 0;
-    if (taker != NULL)
-        taker("", false);
+    if (redirect != NULL)
+        redirect("", false);
     if (headline[0] == '\0')
         erase_line();
     pthread_mutex_unlock(&lock);

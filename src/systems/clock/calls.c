@@ -105,10 +105,11 @@ static void emit_load(struct filter *self, int argument, int half) {
          (uint32_t)offsetof(struct seccomp_data, args) + (uint32_t)(8 * argument + 4 * half));
 }
 
-/* Emits a comparison that must come out as `wanted`.  emit_row() fills in where it goes if not. */
-static void emit_test(struct filter *self, uint16_t comparison, uint32_t operand, bool wanted) {
+/* Emits a comparison that must come out as `expected`.  emit_row() fills in where it goes if not.
+ */
+static void emit_test(struct filter *self, uint16_t comparison, uint32_t operand, bool expected) {
     self->code[self->length++] =
-        (struct sock_filter){ BPF_JMP | BPF_K | comparison, !wanted, wanted, operand };
+        (struct sock_filter){ BPF_JMP | BPF_K | comparison, !expected, expected, operand };
 }
 
 /* Emits the instructions that stop the call of this row, and otherwise go on behind their end. */
@@ -222,7 +223,7 @@ static int copy_timer_fd(struct clock_timer timer) {
 
 /* Finds out whether a timerfd counts the time of day, and then notes it for the next step.
  * False: errno. */
-static bool note_timerfd(struct clock_calls *self, struct clock_timer timer, bool *is_wall) {
+static bool track_timerfd(struct clock_calls *self, struct clock_timer timer, bool *is_wall) {
     const int fd = copy_timer_fd(timer);
     *is_wall = fd >= 0 && is_wall_clock(timerfd_field(self, fd, "clockid:"));
     if (fd < 0)
@@ -248,7 +249,7 @@ static bool has_wall_deadline(struct clock_calls *self, const struct clock_task 
                               enum call_kind kind, int timer, bool *out) {
     *out = true;
     if (kind == SETS_TIMERFD)
-        return note_timerfd(self, (struct clock_timer){ task->process, timer }, out);
+        return track_timerfd(self, (struct clock_timer){ task->process, timer }, out);
     if (kind == WAITS)
         return true;
 
@@ -264,14 +265,14 @@ static int plan_timerfd(const struct clock_calls *self, struct clock_timer timer
     int fd = copy_timer_fd(timer);
     const bool is_wall = fd >= 0 && is_wall_clock(timerfd_field(self, fd, "clockid:"));
     const long flags = is_wall ? timerfd_field(self, fd, "settime flags:") : 0;
-    const bool runs = flags > 0 && (flags & TFD_TIMER_ABSTIME) != 0 &&
-                      timerfd_gettime(fd, out) == 0 && out->it_value.tv_sec < FAR_FUTURE_S / 2 &&
-                      ns_of(out->it_value) > 0;
-    if (runs)
-        out->it_value = deadline_at(1000 * sys_day_us() + ns_of(out->it_value) - step_ns);
+    const bool is_armed = flags > 0 && (flags & TFD_TIMER_ABSTIME) != 0 &&
+                          timerfd_gettime(fd, out) == 0 &&
+                          out->it_value.tv_sec < FAR_FUTURE_S / 2 && ns_of(out->it_value) > 0;
+    if (is_armed)
+        out->it_value = deadline_at(1000 * sys_wall_clock_us() + ns_of(out->it_value) - step_ns);
 
     sys_close(&fd);
-    return runs ? (int)flags : 0;
+    return is_armed ? (int)flags : 0;
 }
 
 void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns) {
@@ -291,7 +292,7 @@ void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns) {
     }
 }
 
-void clock_calls_forget(struct clock_calls *self, pid_t process) {
+void clock_calls_remove_process(struct clock_calls *self, pid_t process) {
     for (int i = self->timer_count - 1; i >= 0; i--) {
         if (self->timer[i].process == process)
             self->timer[i] = self->timer[--self->timer_count];
@@ -306,7 +307,7 @@ static unsigned long long *argument_of(struct user_regs_struct *registers, int a
     return all[argument];
 }
 
-static bool reads(const struct timed_call *call) {
+static bool reads_time(const struct timed_call *call) {
     return call->kind == READS_NS || call->kind == READS_US || call->kind == READS_SECONDS;
 }
 
@@ -340,23 +341,23 @@ static bool convert_deadline(struct clock_calls *self, struct clock_task *task,
 
 bool clock_calls_begin(struct clock_calls *self, struct clock_task *task) {
     struct user_regs_struct registers = { 0 };
-    unsigned long said = 0;
-    if (task->place.offset_at == 0)
+    unsigned long event_message = 0;
+    if (task->addresses.offset_address == 0)
         return true;
-    if (!tracee_exchange(PTRACE_GETEVENTMSG, task->id, &said) ||
+    if (!tracee_exchange(PTRACE_GETEVENTMSG, task->id, &event_message) ||
         !tracee_exchange(PTRACE_GETREGS, task->id, &registers))
         return false;
-    if (said - FIRST_ROW >= COUNT_OF(timed_calls) || registers.rip >= VSYSCALL_AT)
+    if (event_message - FIRST_ROW >= COUNT_OF(timed_calls) || registers.rip >= VSYSCALL_AT)
         return true;
 
-    const struct timed_call *call = &timed_calls[said - FIRST_ROW];
+    const struct timed_call *call = &timed_calls[event_message - FIRST_ROW];
     task->argument = *argument_of(&registers, call->time);
     task->call_offset_ns = self->offset_ns;
-    if (!reads(call))
+    if (!reads_time(call))
         return convert_deadline(self, task, call, &registers);
 
     /* On some machines the vDSO has to ask the kernel, and then our stub adds the offset. */
-    if (!clock_vdso_has(&self->vdso, task->place, registers.rip))
+    if (!clock_vdso_contains(&self->vdso, task->addresses, registers.rip))
         task->call = call;
     return true;
 }
@@ -365,7 +366,7 @@ bool clock_calls_begin(struct clock_calls *self, struct clock_task *task) {
 static void convert_result(const struct clock_calls *self, const struct clock_task *task,
                            struct user_regs_struct *registers) {
     if (task->call->kind == READS_SECONDS) {
-        const int64_t seconds = (1000 * sys_day_us() + self->offset_ns) / NS_PER_SECOND;
+        const int64_t seconds = (1000 * sys_wall_clock_us() + self->offset_ns) / NS_PER_SECOND;
         registers->rax = (uint64_t)seconds;
         if (task->argument != 0)
             (void)tracee_write(task->id, task->argument, &seconds, sizeof seconds);
@@ -393,7 +394,7 @@ void clock_calls_end(const struct clock_calls *self, struct clock_task *task) {
 
     const int64_t result = (int64_t)registers.rax;
     *argument_of(&registers, call->time) = task->argument;
-    if (reads(call)) {
+    if (reads_time(call)) {
         if (result >= 0)
             convert_result(self, task, &registers);
     } else if (call->kind == WAITS) {
@@ -409,7 +410,7 @@ void clock_calls_end(const struct clock_calls *self, struct clock_task *task) {
     task->call = NULL;
 }
 
-bool clock_calls_waits(const struct clock_task *task) {
+bool clock_calls_is_waiting(const struct clock_task *task) {
     return task->call != NULL && task->call->kind == WAITS;
 }
 #endif

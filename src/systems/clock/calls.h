@@ -29,7 +29,7 @@ struct clock_calls {
 
 struct clock_task {
     pid_t id, process; /* of the thread, and of its group */
-    struct clock_place place;
+    struct clock_addresses addresses;
     const struct timed_call *call; /* it is in this call, whose end we must see; or NULL */
     uint64_t argument;             /* the caller's own pointer to the call's time */
     int64_t call_offset_ns;        /* as the call began */
@@ -45,10 +45,10 @@ bool clock_calls_begin(struct clock_calls *self, struct clock_task *task);
 /* For a task that is stopped at the end of task->call. */
 void clock_calls_end(const struct clock_calls *self, struct clock_task *task);
 /* Does the task wait for a time of day?  If it is interrupted, the wait begins anew. */
-bool clock_calls_waits(const struct clock_task *task);
+bool clock_calls_is_waiting(const struct clock_task *task);
 
 /* Brings the timerfds that are running forward by the step that the clock has just made. */
 void clock_calls_move_timers(const struct clock_calls *self, int64_t step_ns);
 /* Forgets the timers of a process that has ended. */
-void clock_calls_forget(struct clock_calls *self, pid_t process);
+void clock_calls_remove_process(struct clock_calls *self, pid_t process);
 #endif

@@ -19,7 +19,7 @@
 #include "systems/clock/tracer.h"
 #include "systems/node/member.h"
 
-#define CANNOT "a node's clock cannot jump on this machine: "
+#define UNSUPPORTED_PREFIX "a node's clock cannot jump on this machine: "
 
 #if CAN_TRACE
 #include <signal.h>
@@ -28,7 +28,7 @@
 #include <sys/wait.h>
 #include <time.h>
 
-static const char probe_word[] = "probe"; /* as the value of MEMBER_CLOCK_VARIABLE */
+static const char probe_value[] = "probe"; /* as the value of MEMBER_CLOCK_VARIABLE */
 #define PROBE_STEP_US US_PER_DAY
 enum { ATTACH_TIMEOUT_S = 10 };
 
@@ -55,13 +55,13 @@ static int64_t receive_number(int socket) {
 
 /* Says that it runs, waits for the step, and tells the time: as the vDSO has it, and the kernel. */
 static _Noreturn void probe_main(void) {
-    struct timespec asked = { 0 };
+    struct timespec kernel_time = { 0 };
     (void)send_number(STDIN_FILENO, 0);
     (void)receive_number(STDIN_FILENO);
 
-    (void)syscall(SYS_clock_gettime, CLOCK_REALTIME, &asked);
-    (void)send_number(STDIN_FILENO, sys_day_us());
-    (void)send_number(STDIN_FILENO, asked.tv_sec * US_PER_S);
+    (void)syscall(SYS_clock_gettime, CLOCK_REALTIME, &kernel_time);
+    (void)send_number(STDIN_FILENO, sys_wall_clock_us());
+    (void)send_number(STDIN_FILENO, kernel_time.tv_sec * US_PER_S);
     _exit(0);
 }
 
@@ -74,7 +74,7 @@ static bool probe_sees_step(const struct member_clock *self) {
     const pid_t probe = fork();
     if (probe == 0) {
         (void)dup2(ends[1], STDIN_FILENO);
-        (void)setenv(MEMBER_CLOCK_VARIABLE, probe_word, 1);
+        (void)setenv(MEMBER_CLOCK_VARIABLE, probe_value, 1);
         execl("/proc/self/exe", "ringleader", MEMBER_ARGUMENT, (char *)NULL);
         _exit(EXIT_ENVIRONMENT);
     }
@@ -84,7 +84,7 @@ static bool probe_sees_step(const struct member_clock *self) {
                 send_number(ends[0], 0);
     for (int reading = 0; reading < 2 && sees; reading++) {
         const int64_t read_us = receive_number(ends[0]);
-        sees = llabs(read_us - sys_day_us() - PROBE_STEP_US) < PROBE_STEP_US / 4;
+        sees = llabs(read_us - sys_wall_clock_us() - PROBE_STEP_US) < PROBE_STEP_US / 4;
     }
 
     close(ends[0]);
@@ -96,19 +96,19 @@ static bool probe_sees_step(const struct member_clock *self) {
 /* ---- a member --------------------------------------------------------------------------- */
 
 bool member_clock_prepare(struct member_clock *self, const char *value, struct err_info *info) {
-    if (text_equal(value, probe_word))
+    if (text_equal(value, probe_value))
         probe_main();
 
-    *self = (struct member_clock){ .is_movable = value[0] != '\0',
-                                   .first_offset_us = strtoll(value, NULL, 10) };
-    if (!self->is_movable)
+    *self = (struct member_clock){ .is_adjustable = value[0] != '\0',
+                                   .initial_offset_us = strtoll(value, NULL, 10) };
+    if (!self->is_adjustable)
         return true;
 
     self->tracer = clock_tracer_new();
     if (self->tracer != NULL && open_sockets(self->socket))
         return true;
 
-    return err_describe(info, false, CANNOT "%s",
+    return err_describe(info, false, UNSUPPORTED_PREFIX "%s",
                         errno == ENOTSUP ? "its kernel has no vDSO that ringleader can change"
                                          : strerror(errno));
 }
@@ -120,7 +120,7 @@ int member_clock_trace(struct member_clock *self, pid_t first) {
 }
 
 bool member_clock_begin(struct member_clock *self, struct err_info *info) {
-    if (!self->is_movable)
+    if (!self->is_adjustable)
         return true;
 
     clock_tracer_free(self->tracer);
@@ -129,41 +129,43 @@ bool member_clock_begin(struct member_clock *self, struct err_info *info) {
     const int64_t error = receive_number(self->socket[0]);
     if (error != 0)
         return err_describe(info, false,
-                            CANNOT
+                            UNSUPPORTED_PREFIX
                             "ptrace is refused (%s), as it is by kernel.yama.ptrace_scope=3, "
                             "by some containers, and under a debugger",
                             strerror(error > 0 ? (int)error : ESRCH));
 
     if (!clock_calls_intercept())
-        return err_describe(info, false, CANNOT "seccomp is refused (%s)", strerror(errno));
-    if (!probe_sees_step(self) || member_clock_set(self, self->first_offset_us) < 0)
+        return err_describe(info, false, UNSUPPORTED_PREFIX "seccomp is refused (%s)",
+                            strerror(errno));
+    if (!probe_sees_step(self) || member_clock_set(self, self->initial_offset_us) < 0)
         return err_describe(info, false,
-                            CANNOT "a test program kept the true time; the kernel may not let a "
-                                   "tracer write to the vDSO");
+                            UNSUPPORTED_PREFIX
+                            "a test program kept the true time; the kernel may not let a "
+                            "tracer write to the vDSO");
 
     return true;
 }
 
 int64_t member_clock_set(const struct member_clock *self, int64_t offset_us) {
-    const bool is_sent = self->is_movable && send_number(self->socket[0], offset_us);
+    const bool is_sent = self->is_adjustable && send_number(self->socket[0], offset_us);
     return is_sent ? receive_number(self->socket[0]) : -1;
 }
 
 /* ---- exec ------------------------------------------------------------------------------- */
 
 /* Asks the tracer to trace one more process.  Returns 0 or an errno. */
-static int ask_to_attach(pid_t tracer, pid_t process) {
+static int request_attach(pid_t tracer, pid_t process) {
     const struct timespec timeout = { .tv_sec = ATTACH_TIMEOUT_S };
-    siginfo_t answer;
+    siginfo_t reply;
     sigset_t set;
     (void)sigemptyset(&set);
     (void)sigaddset(&set, CLOCK_TRACER_SIGNAL);
     (void)sigprocmask(SIG_BLOCK, &set, NULL);
 
     if (sigqueue(tracer, CLOCK_TRACER_SIGNAL, (union sigval){ .sival_int = process }) != 0 ||
-        sigtimedwait(&set, &answer, &timeout) < 0)
+        sigtimedwait(&set, &reply, &timeout) < 0)
         return errno;
-    return answer.si_value.sival_int;
+    return reply.si_value.sival_int;
 }
 
 pid_t member_clock_fork(pid_t opener, int *error) {
@@ -175,7 +177,7 @@ pid_t member_clock_fork(pid_t opener, int *error) {
     const pid_t child = fork();
     close(ends[child == 0 ? 0 : 1]);
     if (child > 0) {
-        *error = ask_to_attach(opener, child);
+        *error = request_attach(opener, child);
         (void)send_number(ends[0], *error);
     }
 
@@ -189,7 +191,7 @@ pid_t member_clock_fork(pid_t opener, int *error) {
 bool member_clock_prepare(struct member_clock *self, const char *value, struct err_info *info) {
     *self = (struct member_clock){ 0 };
     return value[0] == '\0' ||
-           err_describe(info, false, CANNOT "that needs Linux on an x86-64 processor");
+           err_describe(info, false, UNSUPPORTED_PREFIX "that needs Linux on an x86-64 processor");
 }
 
 int member_clock_trace(struct member_clock *self, pid_t first) {

@@ -16,9 +16,9 @@
 #define MEMBER_CLOCK_VARIABLE "RINGLEADER_CLOCK"
 
 struct member_clock {
-    bool is_movable;
+    bool is_adjustable;
     struct clock_tracer *tracer; /* only the opener keeps it */
-    int64_t first_offset_us;
+    int64_t initial_offset_us;
     int socket[2]; /* the ends of the first process and of the tracer */
 };
 

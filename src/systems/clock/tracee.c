@@ -9,20 +9,21 @@
 
 /* Copies between our memory and the task's, with process_vm_readv() or process_vm_writev().  Unlike
  * /proc/PID/mem, they also reach a process that has forbidden core dumps or changed its user. */
-static bool copy(long call, pid_t task, uint64_t at, const void *ours, size_t bytes) {
-    const uint64_t local[2] = { (uintptr_t)ours, bytes }, remote[2] = { at, bytes }; /* iovec */
+static bool copy(long call, pid_t task, uint64_t address, const void *buffer, size_t bytes) {
+    const uint64_t local[2] = { (uintptr_t)buffer, bytes },
+                   remote[2] = { address, bytes }; /* iovec */
     const long copied = syscall(call, task, local, 1L, remote, 1L, 0L);
     if (copied >= 0 && (size_t)copied != bytes)
         errno = EFAULT;
     return copied >= 0 && (size_t)copied == bytes;
 }
 
-bool tracee_read(pid_t task, uint64_t at, void *out, size_t bytes) {
-    return copy(SYS_process_vm_readv, task, at, out, bytes);
+bool tracee_read(pid_t task, uint64_t address, void *out, size_t bytes) {
+    return copy(SYS_process_vm_readv, task, address, out, bytes);
 }
 
-bool tracee_write(pid_t task, uint64_t at, const void *data, size_t bytes) {
-    return copy(SYS_process_vm_writev, task, at, data, bytes);
+bool tracee_write(pid_t task, uint64_t address, const void *data, size_t bytes) {
+    return copy(SYS_process_vm_writev, task, address, data, bytes);
 }
 
 bool tracee_request(int request, pid_t task, uint64_t address, uint64_t data) {

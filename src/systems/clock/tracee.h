@@ -16,8 +16,8 @@
 #if CAN_TRACE
 /* These two work while the task runs, on memory that it could read or write itself.  False: errno,
  * which is ESRCH if it is ending. */
-bool tracee_read(pid_t task, uint64_t at, void *out, size_t bytes);
-bool tracee_write(pid_t task, uint64_t at, const void *data, size_t bytes);
+bool tracee_read(pid_t task, uint64_t address, void *out, size_t bytes);
+bool tracee_write(pid_t task, uint64_t address, const void *data, size_t bytes);
 
 /* Calls ptrace() with numbers as its arguments.  False: errno. */
 bool tracee_request(int request, pid_t task, uint64_t address, uint64_t data);

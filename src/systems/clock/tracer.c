@@ -25,8 +25,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { TASKS_MAX = 32768, STOPS_AT_ONCE = 64 };
-enum { END_OF_CALL = SIGTRAP | 0x80 }; /* the signal of that stop, by PTRACE_O_TRACESYSGOOD */
+enum { TASKS_MAX = 32768, STOPS_PER_POLL = 64 };
+enum { SYSCALL_STOP = SIGTRAP | 0x80 }; /* the signal of that stop, by PTRACE_O_TRACESYSGOOD */
 #define ORPHAN_NS (5000 * NS_PER_MS)
 
 struct traced {
@@ -46,13 +46,13 @@ struct clock_tracer {
 
 /* Tells the user of the first thing that misses a step, with the reason from errno.  A task
  * that is ending needs no clock. */
-static void warn(struct clock_tracer *self, const char *what) {
+static void warn(struct clock_tracer *self, const char *description) {
     if (errno == ESRCH || self->has_warned)
         return;
 
     self->has_warned = true;
-    inside_report("warning ", text_temp("has %s that does not follow `clock`: %s", what,
-                                        errno == ENOEXEC ? "it has 32 bits" : strerror(errno)));
+    sandbox_io_report("warning ", text_temp("has %s that does not follow `clock`: %s", description,
+                                            errno == ENOEXEC ? "it has 32 bits" : strerror(errno)));
 }
 
 /* ---- the table of tasks ----------------------------------------------------------------- */
@@ -69,7 +69,7 @@ static struct traced *find(struct clock_tracer *self, pid_t id) {
 /* Returns the entry of a new task.  If there is no room, the task is killed, and it is NULL. */
 static struct traced *add(struct clock_tracer *self, pid_t id) {
     if (self->count == TASKS_MAX) {
-        inside_report("error ", "has too many threads for a clock of its own");
+        sandbox_io_report("error ", "has too many threads for a clock of its own");
         (void)kill(id, SIGKILL);
         return NULL;
     }
@@ -79,7 +79,7 @@ static struct traced *add(struct clock_tracer *self, pid_t id) {
 }
 
 /* Removes a task.  Another one takes its place in the table. */
-static void forget(struct clock_tracer *self, pid_t id) {
+static void remove_task(struct clock_tracer *self, pid_t id) {
     struct traced *traced = find(self, id);
     if (traced != NULL)
         *traced = self->traced[--self->count];
@@ -90,7 +90,7 @@ static void forget(struct clock_tracer *self, pid_t id) {
 /* Lets a task go on as if it were not traced: it gets its signal, and SIGSTOP holds it. */
 static void resume(const struct clock_task *task, int status) {
     const int event = status >> 16, number = WSTOPSIG(status);
-    const bool is_signal = event == 0 && number != END_OF_CALL;
+    const bool is_signal = event == 0 && number != SYSCALL_STOP;
     if (event == PTRACE_EVENT_STOP && number != SIGTRAP)
         (void)tracee_request(PTRACE_LISTEN, task->id, 0, 0);
     else
@@ -105,7 +105,8 @@ static void release(struct traced *traced) {
 }
 
 static bool write_offset(const struct clock_tracer *self, const struct clock_task *task) {
-    return tracee_write(task->id, task->place.offset_at, &self->calls.offset_ns, sizeof(int64_t));
+    return tracee_write(task->id, task->addresses.offset_address, &self->calls.offset_ns,
+                        sizeof(int64_t));
 }
 
 /* Gives a new thread or process the clock of the task that has made it. */
@@ -127,10 +128,10 @@ static void on_creation(struct clock_tracer *self, const struct clock_task *crea
     /* Signal 0 only asks whether there is such a thread in that process. */
     const bool is_thread = syscall(SYS_tgkill, creator->process, id, 0) == 0;
     traced->task.process = is_thread ? creator->process : id;
-    traced->task.place = creator->place;
+    traced->task.addresses = creator->addresses;
 
     /* The clock may have jumped since the memory was copied. */
-    if (!is_thread && creator->place.offset_at != 0 && !write_offset(self, &traced->task))
+    if (!is_thread && creator->addresses.offset_address != 0 && !write_offset(self, &traced->task))
         warn(self, "a process");
     release(traced);
 }
@@ -139,11 +140,11 @@ static void on_creation(struct clock_tracer *self, const struct clock_task *crea
 static void on_exec(struct clock_tracer *self, pid_t id) {
     unsigned long former = (unsigned long)id;
     if (tracee_exchange(PTRACE_GETEVENTMSG, id, &former) && (pid_t)former != id)
-        forget(self, (pid_t)former);
+        remove_task(self, (pid_t)former);
 
     struct clock_task *task = &find(self, id)->task;
     *task = (struct clock_task){ .id = id, .process = id };
-    if (!clock_vdso_install(&self->calls.vdso, id, &task->place) || !write_offset(self, task))
+    if (!clock_vdso_install(&self->calls.vdso, id, &task->addresses) || !write_offset(self, task))
         warn(self, "a program");
 }
 
@@ -168,7 +169,7 @@ static void on_stop(struct clock_tracer *self, pid_t id, int status) {
     } else if (event == PTRACE_EVENT_SECCOMP) {
         if (!clock_calls_begin(&self->calls, &traced->task))
             warn(self, "a wait or a timer");
-    } else if (WSTOPSIG(status) == END_OF_CALL) {
+    } else if (WSTOPSIG(status) == SYSCALL_STOP) {
         clock_calls_end(&self->calls, &traced->task);
     }
 
@@ -194,10 +195,11 @@ static void release_orphans(struct clock_tracer *self) {
  * clock: its memory may be that of a new program, of which we have yet to hear. */
 static bool move_clock(struct clock_tracer *self, const struct clock_task *task, int64_t old_ns) {
     int64_t found_ns = 0;
-    if (task->place.offset_at == 0)
+    if (task->addresses.offset_address == 0)
         return false;
 
-    const bool is_read = tracee_read(task->id, task->place.offset_at, &found_ns, sizeof found_ns);
+    const bool is_read =
+        tracee_read(task->id, task->addresses.offset_address, &found_ns, sizeof found_ns);
     if (is_read && found_ns != old_ns)
         return found_ns == self->calls.offset_ns;
     if (is_read && write_offset(self, task))
@@ -225,7 +227,7 @@ static int64_t set_offset(struct clock_tracer *self, int64_t offset_ns) {
 
     clock_calls_move_timers(calls, offset_ns - old_ns);
     for (int i = 0; i < self->count; i++) {
-        if (clock_calls_waits(&self->traced[i].task))
+        if (clock_calls_is_waiting(&self->traced[i].task))
             (void)tracee_request(PTRACE_INTERRUPT, self->traced[i].task.id, 0, 0);
     }
 
@@ -249,8 +251,8 @@ static void serve_signal(struct clock_tracer *self) {
         (int)got.ssi_signo != CLOCK_TRACER_SIGNAL)
         return;
 
-    const union sigval answer = { .sival_int = clock_tracer_attach(self, got.ssi_int) ? 0 : errno };
-    (void)sigqueue((pid_t)got.ssi_pid, CLOCK_TRACER_SIGNAL, answer);
+    const union sigval reply = { .sival_int = clock_tracer_attach(self, got.ssi_int) ? 0 : errno };
+    (void)sigqueue((pid_t)got.ssi_pid, CLOCK_TRACER_SIGNAL, reply);
 }
 
 static sigset_t awaited_signals(void) {
@@ -309,7 +311,7 @@ int clock_tracer_serve(struct clock_tracer *self, pid_t first, int requests) {
             serve_signal(self);
 
         has_more = true;
-        for (int i = 0; i < STOPS_AT_ONCE && has_more; i++) {
+        for (int i = 0; i < STOPS_PER_POLL && has_more; i++) {
             int status = 0;
             const pid_t id = waitpid(-1, &status, WNOHANG | __WALL);
             has_more = id > 0;
@@ -318,8 +320,8 @@ int clock_tracer_serve(struct clock_tracer *self, pid_t first, int requests) {
             } else if (id == first) {
                 return status;
             } else if (has_more) {
-                forget(self, id);
-                clock_calls_forget(&self->calls, id);
+                remove_task(self, id);
+                clock_calls_remove_process(&self->calls, id);
             }
         }
 

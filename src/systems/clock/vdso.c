@@ -81,7 +81,7 @@ static struct stubs find_stubs(void) {
 
 /* Returns the stub for a symbol of the vDSO, or NULL.  Each function has two names there. */
 static const char *stub_for(const struct stubs *stubs, const char *name) {
-    if (text_starts(name, "__vdso_"))
+    if (text_starts_with(name, "__vdso_"))
         name += strlen("__vdso_");
 
     if (text_equal(name, "clock_gettime"))
@@ -111,9 +111,9 @@ static bool redirect_symbols(struct clock_vdso *self, const struct stubs *stubs,
             continue;
 
         if (stub == stubs->clock_gettime)
-            self->change[1].word = symbol.st_value - self->stubs_at;
+            self->change[1].word = symbol.st_value - self->stubs_offset;
         if (!add_change(self, at + offsetof(Elf64_Sym, st_value),
-                        self->stubs_at + (uint64_t)(stub - stubs->begin)))
+                        self->stubs_offset + (uint64_t)(stub - stubs->begin)))
             return false;
     }
 
@@ -127,11 +127,11 @@ bool clock_vdso_init(struct clock_vdso *self) {
     if (header == NULL || header->e_shnum * sizeof(Elf64_Shdr) < (size_t)(stubs.end - stubs.begin))
         return false;
 
-    *self = (struct clock_vdso){ .stubs_at = header->e_shoff };
+    *self = (struct clock_vdso){ .stubs_offset = header->e_shoff };
     for (const char *at = stubs.begin; at < stubs.end; at += WORD) {
         uint64_t word;
         memcpy(&word, at, WORD);
-        if (!add_change(self, self->stubs_at + (uint64_t)(at - stubs.begin), word))
+        if (!add_change(self, self->stubs_offset + (uint64_t)(at - stubs.begin), word))
             return false;
     }
 
@@ -148,7 +148,7 @@ bool clock_vdso_init(struct clock_vdso *self) {
 
 /* Reads the stack of a program that is about to begin.  It has the number of arguments, their
  * addresses and NULL, those of the environment and NULL, and then the auxiliary vector. */
-static bool find_place(pid_t task, uint64_t stack_at, struct clock_place *out) {
+static bool find_addresses(pid_t task, uint64_t stack_at, struct clock_addresses *out) {
     uint64_t word;
     if (!tracee_read(task, stack_at, &word, WORD))
         return false;
@@ -161,9 +161,9 @@ static bool find_place(pid_t task, uint64_t stack_at, struct clock_place *out) {
 
     for (Elf64_auxv_t entry; tracee_read(task, at, &entry, sizeof entry); at += sizeof entry) {
         if (entry.a_type == AT_SYSINFO_EHDR)
-            out->vdso_at = entry.a_un.a_val;
+            out->vdso_address = entry.a_un.a_val;
         if (entry.a_type == AT_NULL) {
-            out->offset_at = at + offsetof(Elf64_auxv_t, a_un);
+            out->offset_address = at + offsetof(Elf64_auxv_t, a_un);
             return true;
         }
     }
@@ -171,10 +171,10 @@ static bool find_place(pid_t task, uint64_t stack_at, struct clock_place *out) {
     return false;
 }
 
-bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_place *out) {
+bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_addresses *out) {
     struct user_regs_struct registers = { 0 };
-    struct clock_place place = { 0 };
-    *out = place;
+    struct clock_addresses addresses = { 0 };
+    *out = addresses;
     if (!tracee_exchange(PTRACE_GETREGS, task, &registers))
         return false;
 
@@ -183,17 +183,18 @@ bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_
         return false;
     }
 
-    if (!find_place(task, registers.rsp, &place))
+    if (!find_addresses(task, registers.rsp, &addresses))
         return false;
 
     /* The symbols come last, so that none points at a stub that is not whole. */
     for (int i = 0; i < self->count; i++) {
-        const uint64_t word = i == 0 ? place.offset_at : self->change[i].word;
-        if (!tracee_request(PTRACE_POKEDATA, task, place.vdso_at + self->change[i].at, word))
+        const uint64_t word = i == 0 ? addresses.offset_address : self->change[i].word;
+        if (!tracee_request(PTRACE_POKEDATA, task, addresses.vdso_address + self->change[i].offset,
+                            word))
             return false;
     }
 
-    *out = place;
+    *out = addresses;
     return true;
 }
 #endif

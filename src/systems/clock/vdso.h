@@ -20,17 +20,17 @@ enum { VDSO_CHANGES_MAX = 64 };
 
 /* What is to be changed in the vDSO, which is the same for all 64-bit programs. */
 struct clock_vdso {
-    uint64_t stubs_at; /* from its beginning; the kernel's own code ends before */
+    uint64_t stubs_offset; /* from its beginning; the kernel's own code ends before */
     int count;
     struct vdso_change {
-        uint64_t at, word;
+        uint64_t offset, word;
     } change[VDSO_CHANGES_MAX];
 };
 
 /* Addresses in a process.  Its threads and children have the same, until they call execve(). */
-struct clock_place {
-    uint64_t vdso_at;
-    uint64_t offset_at; /* an int64_t of nanoseconds; 0: the process reads the true time */
+struct clock_addresses {
+    uint64_t vdso_address;
+    uint64_t offset_address; /* an int64_t of nanoseconds; 0: the process reads the true time */
 };
 
 /* Works out the changes from our own vDSO.  False: there is none, or it has no room for them. */
@@ -38,11 +38,11 @@ bool clock_vdso_init(struct clock_vdso *self);
 
 /* Changes the vDSO of a task that is stopped at the end of execve(), and gives it the offset 0.
  * False: errno, and *out is all zero. */
-bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_place *out);
+bool clock_vdso_install(const struct clock_vdso *self, pid_t task, struct clock_addresses *out);
 
 /* Is this address in the kernel's own code in the vDSO? */
-static inline bool clock_vdso_has(const struct clock_vdso *self, struct clock_place place,
-                                  uint64_t at) {
-    return at - place.vdso_at < self->stubs_at;
+static inline bool clock_vdso_contains(const struct clock_vdso *self,
+                                       struct clock_addresses addresses, uint64_t address) {
+    return address - addresses.vdso_address < self->stubs_offset;
 }
 #endif

@@ -69,16 +69,16 @@ int disk_intercept(void) {
     return (int)fd;
 }
 
-enum { GO_ON = -1 };
+enum { CONTINUE_CALL = -1 };
 
-/* Lets the waiting system call `id` GO_ON, or ends it with the errno `error`; 0 is success.  If its
- * caller has died, this does no harm. */
+/* Lets the waiting system call `id` CONTINUE_CALL, or ends it with the errno `error`; 0 is success.
+ * If its caller has died, this does no harm. */
 static void reply(struct disk *self, uint64_t id, int error) {
-    const bool goes_on = error == GO_ON;
+    const bool continues = error == CONTINUE_CALL;
     struct seccomp_notif_resp response = { .id = id,
-                                           .error = goes_on ? 0 : -error,
+                                           .error = continues ? 0 : -error,
                                            .flags =
-                                               goes_on ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0 };
+                                               continues ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0 };
     /* While we are traced, even a signal that we ignore can interrupt this. */
     int result;
     do
@@ -103,50 +103,50 @@ static bool is_affected(const struct disk *self, const struct seccomp_notif *cal
         return false;
 
     snprintf(link, sizeof link, "/proc/%u/fd/%d", call->pid, (int)call->data.args[0]);
-    return full_disk_holds(self->folder, link);
+    return full_disk_contains(self->folder, link);
 }
 
 /* Replies to a system call as a full disk would. */
 static void reply_when_full(struct disk *self, const struct seccomp_notif *call) {
-    const enum full_disk_answer answer = full_disk_answer(self->folder, self->volume, call);
-    if (answer == FULL_DISK_BLIND && !self->was_blind)
-        inside_report("error ",
-                      "has a disk that cannot be made full: this machine does not let us look "
-                      "into its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
+    const enum full_disk_decision decision = full_disk_decide(self->folder, self->volume, call);
+    if (decision == FULL_DISK_ACCESS_DENIED && !self->is_denial_reported)
+        sandbox_io_report("error ",
+                          "has a disk that cannot be made full: this machine does not let us look "
+                          "into its processes (CAP_SYS_PTRACE, kernel.yama.ptrace_scope)");
 
-    self->was_blind |= answer == FULL_DISK_BLIND;
+    self->is_denial_reported |= decision == FULL_DISK_ACCESS_DENIED;
     reply(self, call->id,
-          answer == FULL_DISK_REFUSES    ? ENOSPC
-          : answer == FULL_DISK_ANSWERED ? 0
-                                         : GO_ON);
+          decision == FULL_DISK_ENOSPC     ? ENOSPC
+          : decision == FULL_DISK_EMULATED ? 0
+                                           : CONTINUE_CALL);
 }
 
-void disk_take_call(struct disk *self, const struct seccomp_notif *call, int64_t now_us) {
+void disk_handle_call(struct disk *self, const struct seccomp_notif *call, int64_t now_us) {
     if (self->delay_us == DISK_FULL) {
         reply_when_full(self, call);
     } else if (is_affected(self, call)) {
         self->call[self->count++] = (struct disk_call){ call->id, now_us };
         self->held += self->delay_us > 0;
     } else {
-        reply(self, call->id, GO_ON);
+        reply(self, call->id, CONTINUE_CALL);
     }
 }
 
 void disk_report_calls(struct disk *self, int64_t now_us) {
-    inside_report_impact(IMPACT_CALLS_HELD, self->held);
-    inside_report_impact(IMPACT_CALLS_FAILED, self->failed);
+    sandbox_io_report_impact(IMPACT_CALLS_HELD, self->held);
+    sandbox_io_report_impact(IMPACT_CALLS_FAILED, self->failed);
 
     self->held = 0;
     self->failed = 0;
-    self->told_us = now_us;
+    self->reported_us = now_us;
 }
 
 int64_t disk_serve(struct disk *self, int64_t now_us) {
     int waiting = 0;
     /* Tell the user, once in each hang, that the service has run into it. */
-    if (self->delay_us == TIME_NEVER && self->count > 0 && !self->noted_wait) {
-        self->noted_wait = true;
-        inside_report("note ", "waits for its disk");
+    if (self->delay_us == TIME_NEVER && self->count > 0 && !self->is_hang_reported) {
+        self->is_hang_reported = true;
+        sandbox_io_report("note ", "waits for its disk");
     }
 
     for (int i = 0; i < self->count; i++) {
@@ -154,31 +154,31 @@ int64_t disk_serve(struct disk *self, int64_t now_us) {
         if (now_us < time_plus(call.since_us, self->delay_us))
             self->call[waiting++] = call;
         else
-            reply(self, call.id, self->delay_us == DISK_FAILS ? EIO : GO_ON);
+            reply(self, call.id, self->delay_us == DISK_FAILS ? EIO : CONTINUE_CALL);
     }
 
-    if (now_us >= self->told_us + REPORT_EVERY_US)
+    if (now_us >= self->reported_us + REPORT_EVERY_US)
         disk_report_calls(self, now_us);
 
     self->count = waiting;
     return waiting > 0 ? time_plus(self->call[0].since_us, self->delay_us) : TIME_NEVER;
 }
 
-void disk_set_fault(struct disk *self, const char *words) {
+void disk_set_fault(struct disk *self, const char *arguments) {
     char *volume;
-    self->delay_us = strtoll(words, &volume, 10);
+    self->delay_us = strtoll(arguments, &volume, 10);
     text_copy(self->volume, sizeof self->volume, volume + (*volume == ' '));
-    self->was_blind = false;
-    self->noted_wait = false;
+    self->is_denial_reported = false;
+    self->is_hang_reported = false;
 
     char pid[2];
     /* In the sandbox's own /proc we are process 1, a name of one character.  is_affected() needs
      * that /proc. */
     if (self->delay_us == TIME_NEVER && readlink("/proc/self", pid, sizeof pid) != 1)
-        inside_report("warning ",
-                      "has no /proc of its own, so only fsync hangs and writes continue");
+        sandbox_io_report("warning ",
+                          "has no /proc of its own, so only fsync hangs and writes continue");
     if (self->delay_us == DISK_FULL && readlink("/proc/self", pid, sizeof pid) != 1)
-        inside_report("error ",
-                      "has a disk that cannot be made full: that needs a /proc of its own");
+        sandbox_io_report("error ",
+                          "has a disk that cannot be made full: that needs a /proc of its own");
 }
 #endif

@@ -30,7 +30,7 @@ enum action {
     OPENS,         /* `path`, with the flags `detail` */
     OPENS_HOW,     /* the same, but `detail` is the address of the flags */
     CREATES,       /* `path` */
-    ASKS_SPACE,    /* of `path` or else of `fd`, into the buffer `detail` */
+    QUERIES_SPACE, /* of `path` or else of `fd`, into the buffer `detail` */
 };
 
 /* The members after `action` are the places of the call's arguments, from 1; 0: it has none. */
@@ -53,8 +53,8 @@ static const struct disk_syscall {
     { SYS_mkdirat, CREATES, .fd = 1, .path = 2 },
     { SYS_mknodat, CREATES, .fd = 1, .path = 2 },
     { SYS_symlinkat, CREATES, .fd = 2, .path = 3 },
-    { SYS_statfs, ASKS_SPACE, .path = 1, .detail = 2 },
-    { SYS_fstatfs, ASKS_SPACE, .fd = 1, .detail = 2 },
+    { SYS_statfs, QUERIES_SPACE, .path = 1, .detail = 2 },
+    { SYS_fstatfs, QUERIES_SPACE, .fd = 1, .detail = 2 },
 #ifdef SYS_openat2
     { SYS_openat2, OPENS_HOW, .fd = 1, .path = 2, .detail = 3 },
 #endif
@@ -71,12 +71,12 @@ static const struct disk_syscall {
 enum { OPEN_UNNAMED = O_TMPFILE & ~O_DIRECTORY };
 
 /* A call that is being decided on. */
-struct held_call {
+struct intercepted_call {
     const char *folder, *volume;
     const char *new_name; /* of the file that it would make in a folder, or "" */
     const struct seccomp_notif *call;
     const struct disk_syscall *syscall;
-    bool is_blind; /* the kernel has refused us something of the caller's */
+    bool is_access_denied; /* the kernel has refused us something of the caller's */
 };
 
 /* ---- the filter ---- */
@@ -113,26 +113,27 @@ size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]) {
 /* ---- looking into the caller ---- */
 
 /* Returns the argument at a place that counts from 1. */
-static uint64_t argument(const struct held_call *self, int place) {
-    return self->call->data.args[place - 1];
+static uint64_t argument(const struct intercepted_call *self, int position) {
+    return self->call->data.args[position - 1];
 }
 
-/* Copies between `ours` and the caller's memory; `number` is SYS_process_vm_readv or _writev.
+/* Copies between `local` and the caller's memory; `number` is SYS_process_vm_readv or _writev.
  * Returns how many bytes were copied, which ends early where the caller's memory does, or -1. */
-static long copy_memory(struct held_call *self, long number, struct iovec ours, uint64_t address) {
-    const uintptr_t theirs[2] = { (uintptr_t)address, ours.iov_len }; /* as a struct iovec */
-    const long copied = syscall(number, (long)self->call->pid, &ours, 1L, theirs, 1L, 0L);
-    self->is_blind |= copied < 0 && (errno == EPERM || errno == ENOSYS);
+static long copy_memory(struct intercepted_call *self, long number, struct iovec local,
+                        uint64_t address) {
+    const uintptr_t remote[2] = { (uintptr_t)address, local.iov_len }; /* as a struct iovec */
+    const long copied = syscall(number, (long)self->call->pid, &local, 1L, remote, 1L, 0L);
+    self->is_access_denied |= copied < 0 && (errno == EPERM || errno == ENOSYS);
     return copied;
 }
 
-static bool read_memory(struct held_call *self, uint64_t address, void *out, size_t bytes) {
-    const struct iovec ours = { out, bytes };
-    return copy_memory(self, SYS_process_vm_readv, ours, address) == (long)bytes;
+static bool read_memory(struct intercepted_call *self, uint64_t address, void *out, size_t bytes) {
+    const struct iovec local = { out, bytes };
+    return copy_memory(self, SYS_process_vm_readv, local, address) == (long)bytes;
 }
 
 /* Writes the path in /proc of the file that the call names, by a descriptor, a path or both. */
-static bool locate(struct held_call *self, char out[static PATH_MAX]) {
+static bool locate(struct intercepted_call *self, char out[static PATH_MAX]) {
     const struct disk_syscall *row = self->syscall;
     const int fd = row->fd != 0 ? (int)argument(self, row->fd) : AT_FDCWD;
     const unsigned pid = self->call->pid;
@@ -140,8 +141,8 @@ static bool locate(struct held_call *self, char out[static PATH_MAX]) {
     if (row->path == 0)
         return snprintf(out, PATH_MAX, "/proc/%u/fd/%d", pid, fd) > 0;
 
-    const struct iovec ours = { path, sizeof path - 1 };
-    if (copy_memory(self, SYS_process_vm_readv, ours, argument(self, row->path)) <= 0 ||
+    const struct iovec local = { path, sizeof path - 1 };
+    if (copy_memory(self, SYS_process_vm_readv, local, argument(self, row->path)) <= 0 ||
         path[0] == '\0')
         return false;
 
@@ -151,7 +152,7 @@ static bool locate(struct held_call *self, char out[static PATH_MAX]) {
     return snprintf(out, PATH_MAX, "/proc/%u/fd/%d/%s", pid, fd, path) < PATH_MAX;
 }
 
-bool full_disk_holds(const char *folder, const char *link) {
+bool full_disk_contains(const char *folder, const char *link) {
     const size_t length = strlen(folder);
     char path[PATH_MAX];
     const ssize_t found = readlink(link, path, sizeof path);
@@ -160,7 +161,7 @@ bool full_disk_holds(const char *folder, const char *link) {
 }
 
 /* Has the path of a file in the folder, to which this link leads, the text of the volume? */
-static bool is_on_volume(const struct held_call *self, const char *link) {
+static bool is_on_volume(const struct intercepted_call *self, const char *link) {
     char path[PATH_MAX + NAME_MAX + 2];
     const ssize_t length = readlink(link, path, PATH_MAX);
     if (length < (ssize_t)strlen(self->folder))
@@ -171,22 +172,22 @@ static bool is_on_volume(const struct held_call *self, const char *link) {
 }
 
 /* Does something exist at this path, and is it on the disk? */
-static bool is_on_disk(struct held_call *self, const char *path) {
+static bool is_on_disk(struct intercepted_call *self, const char *path) {
     char link[64];
     const int fd = open(path, O_PATH | O_CLOEXEC);
     if (fd < 0) {
-        self->is_blind |= errno == EACCES && self->syscall->path == 0;
+        self->is_access_denied |= errno == EACCES && self->syscall->path == 0;
         return false;
     }
 
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
-    const bool is_held = full_disk_holds(self->folder, link) && is_on_volume(self, link);
+    const bool is_contained = full_disk_contains(self->folder, link) && is_on_volume(self, link);
     close(fd);
-    return is_held;
+    return is_contained;
 }
 
 /* Reads the position and the flags of the descriptor that the call names. */
-static bool read_descriptor(const struct held_call *self, uint64_t *position, long *flags) {
+static bool read_descriptor(const struct intercepted_call *self, uint64_t *position, long *flags) {
     char path[64], text[128];
     snprintf(path, sizeof path, "/proc/%u/fdinfo/%d", self->call->pid,
              (int)argument(self, self->syscall->fd));
@@ -205,7 +206,7 @@ static bool read_descriptor(const struct held_call *self, uint64_t *position, lo
 /* ---- writing ---- */
 
 /* Returns how many bytes the call wants to write or to allocate. */
-static uint64_t wanted_bytes(struct held_call *self) {
+static uint64_t requested_bytes(struct intercepted_call *self) {
     const struct disk_syscall *row = self->syscall;
     const uint64_t size = argument(self, row->size);
     if (row->action != WRITES_VECTOR)
@@ -223,7 +224,7 @@ static uint64_t wanted_bytes(struct held_call *self) {
 }
 
 /* Returns the offset at which the call writes, unless it appends. */
-static uint64_t wanted_offset(struct held_call *self, uint64_t position) {
+static uint64_t requested_offset(struct intercepted_call *self, uint64_t position) {
     const struct disk_syscall *row = self->syscall;
     uint64_t offset = position;
     if (row->detail == 0)
@@ -253,7 +254,7 @@ static bool has_hole(const char *path, const struct stat *file, uint64_t offset,
 }
 
 /* Does a call that writes to the file at `path`, or allocates in it, need a new block? */
-static bool write_needs_space(struct held_call *self, const char *path) {
+static bool write_needs_space(struct intercepted_call *self, const char *path) {
     const struct disk_syscall *row = self->syscall;
     const uint64_t frees = FALLOC_FL_PUNCH_HOLE | FALLOC_FL_COLLAPSE_RANGE;
     struct stat file;
@@ -265,7 +266,7 @@ static bool write_needs_space(struct held_call *self, const char *path) {
     if (row->action == ALLOCATES && (argument(self, row->detail - 1) & frees) != 0)
         return false;
 
-    const uint64_t bytes = wanted_bytes(self), offset = wanted_offset(self, position);
+    const uint64_t bytes = requested_bytes(self), offset = requested_offset(self, position);
     const uint64_t size = (uint64_t)file.st_size;
     const bool appends = row->action != ALLOCATES && (flags & O_APPEND) != 0;
     if (bytes == 0)
@@ -278,7 +279,7 @@ static bool write_needs_space(struct held_call *self, const char *path) {
 /* ---- new files, and free space ---- */
 
 /* Would something new be made on the disk at this path?  Its last name is cut off. */
-static bool is_new_on_disk(struct held_call *self, char *path) {
+static bool is_new_on_disk(struct intercepted_call *self, char *path) {
     struct stat existing;
     size_t length = strlen(path);
     if (lstat(path, &existing) == 0 || errno != ENOENT)
@@ -293,7 +294,7 @@ static bool is_new_on_disk(struct held_call *self, char *path) {
     return is_on_disk(self, path);
 }
 
-static bool open_needs_space(struct held_call *self, char *path) {
+static bool open_needs_space(struct intercepted_call *self, char *path) {
     uint64_t flags = argument(self, self->syscall->detail);
     if (self->syscall->action == OPENS_HOW && !read_memory(self, flags, &flags, sizeof flags))
         return false;
@@ -304,7 +305,7 @@ static bool open_needs_space(struct held_call *self, char *path) {
 }
 
 /* Does statfs() for the caller, if `path` is on the disk, and leaves no block free. */
-static bool tell_no_space(struct held_call *self, const char *path) {
+static bool emulate_statfs(struct intercepted_call *self, const char *path) {
     struct statfs space;
     if (!is_on_disk(self, path) || statfs(path, &space) != 0)
         return false;
@@ -315,31 +316,33 @@ static bool tell_no_space(struct held_call *self, const char *path) {
                        argument(self, self->syscall->detail)) == (long)sizeof space;
 }
 
-static enum full_disk_answer decide(struct held_call *self, char *path) {
+static enum full_disk_decision decide(struct intercepted_call *self, char *path) {
     switch (self->syscall->action) {
-    case ASKS_SPACE:
-        return tell_no_space(self, path) ? FULL_DISK_ANSWERED : FULL_DISK_ALLOWS;
+    case QUERIES_SPACE:
+        return emulate_statfs(self, path) ? FULL_DISK_EMULATED : FULL_DISK_CONTINUE;
     case CREATES:
-        return is_new_on_disk(self, path) ? FULL_DISK_REFUSES : FULL_DISK_ALLOWS;
+        return is_new_on_disk(self, path) ? FULL_DISK_ENOSPC : FULL_DISK_CONTINUE;
     case OPENS:
     case OPENS_HOW:
-        return open_needs_space(self, path) ? FULL_DISK_REFUSES : FULL_DISK_ALLOWS;
+        return open_needs_space(self, path) ? FULL_DISK_ENOSPC : FULL_DISK_CONTINUE;
     default:
-        return write_needs_space(self, path) ? FULL_DISK_REFUSES : FULL_DISK_ALLOWS;
+        return write_needs_space(self, path) ? FULL_DISK_ENOSPC : FULL_DISK_CONTINUE;
     }
 }
 
-enum full_disk_answer full_disk_answer(const char *folder, const char *volume,
-                                       const struct seccomp_notif *call) {
-    struct held_call self = { .folder = folder, .volume = volume, .new_name = "", .call = call };
+enum full_disk_decision full_disk_decide(const char *folder, const char *volume,
+                                         const struct seccomp_notif *call) {
+    struct intercepted_call self = {
+        .folder = folder, .volume = volume, .new_name = "", .call = call
+    };
     char path[PATH_MAX];
     for (size_t i = 0; i < COUNT_OF(syscalls); i++) {
         if (syscalls[i].number == call->data.nr)
             self.syscall = &syscalls[i];
     }
 
-    const enum full_disk_answer answer =
-        self.syscall != NULL && locate(&self, path) ? decide(&self, path) : FULL_DISK_ALLOWS;
-    return self.is_blind ? FULL_DISK_BLIND : answer;
+    const enum full_disk_decision decision =
+        self.syscall != NULL && locate(&self, path) ? decide(&self, path) : FULL_DISK_CONTINUE;
+    return self.is_access_denied ? FULL_DISK_ACCESS_DENIED : decision;
 }
 #endif

@@ -11,11 +11,11 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-enum full_disk_answer {
-    FULL_DISK_ALLOWS,   /* the call is to go on */
-    FULL_DISK_REFUSES,  /* it is to fail with ENOSPC */
-    FULL_DISK_ANSWERED, /* its result is in the caller's memory, and it is to return 0 */
-    FULL_DISK_BLIND,    /* the kernel does not let us look into the caller */
+enum full_disk_decision {
+    FULL_DISK_CONTINUE,      /* the call is to go on */
+    FULL_DISK_ENOSPC,        /* it is to fail with ENOSPC */
+    FULL_DISK_EMULATED,      /* its result is in the caller's memory, and it is to return 0 */
+    FULL_DISK_ACCESS_DENIED, /* the kernel does not let us look into the caller */
 };
 
 enum { FULL_DISK_FILTER_MAX = 64 };
@@ -27,8 +27,8 @@ size_t full_disk_filter(struct sock_filter code[static FULL_DISK_FILTER_MAX]);
 /* Decides on any call, whose caller must be waiting.  `folder` is from realpath(), and /proc must
  * be that of our namespace of processes.  Only files whose path within the folder has the text
  * `volume` are on the disk; with "" all are. */
-enum full_disk_answer full_disk_answer(const char *folder, const char *volume,
-                                       const struct seccomp_notif *call);
+enum full_disk_decision full_disk_decide(const char *folder, const char *volume,
+                                         const struct seccomp_notif *call);
 /* Is the file that this link in /proc leads to the folder, or in it? */
-bool full_disk_holds(const char *folder, const char *link);
+bool full_disk_contains(const char *folder, const char *link);
 #endif

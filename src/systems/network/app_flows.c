@@ -22,7 +22,8 @@ static int64_t last_data_us(const struct app_flow *flow) {
     return time_max(flow->opened_us, time_max(flow->sent_us, flow->received_us));
 }
 
-static struct app_flow *find(struct app_flows *self, const struct tcp_end *client, uint8_t server) {
+static struct app_flow *find(struct app_flows *self, const struct tcp_endpoint *client,
+                             uint8_t server) {
     for (struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
         if (flow->client_port == client->port && flow->client == client->node &&
             flow->server == server)
@@ -45,15 +46,15 @@ static struct app_flow *add(struct app_flows *self) {
     return oldest;
 }
 
-static void note_address(struct app_flows *self, const struct tcp_end *server) {
+static void record_address(struct app_flows *self, const struct tcp_endpoint *server) {
     const uint64_t address = (uint64_t)server->address << 16 | server->port;
     if (self->first_address == 0)
         self->first_address = address;
     self->has_other_address |= address != self->first_address;
 }
 
-void app_flows_take(struct app_flows *self, uint8_t client, const uint8_t *frame, size_t length,
-                    int64_t now_us) {
+void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *frame, size_t length,
+                       int64_t now_us) {
     struct segment segment;
     const bool is_app = client == SANDBOX_APP;
     if (self->port == 0 || (!is_app && !set_has(self->proxies, client)) || length <= SENDER_AT ||
@@ -61,10 +62,10 @@ void app_flows_take(struct app_flows *self, uint8_t client, const uint8_t *frame
         return;
 
     const bool is_sent = segment.from.node == client, is_syn = (segment.flags & FLAG_SYN) != 0;
-    const struct tcp_end *near = is_sent ? &segment.from : &segment.to;
-    const struct tcp_end *server = is_sent ? &segment.to : &segment.from;
+    const struct tcp_endpoint *client_end = is_sent ? &segment.from : &segment.to;
+    const struct tcp_endpoint *server = is_sent ? &segment.to : &segment.from;
     if (is_app && is_sent && is_syn)
-        note_address(self, server);
+        record_address(self, server);
     if (server->node >= NODES_MAX ||
         server->port != (set_has(self->proxies, server->node) ? self->proxy_port : self->port))
         return;
@@ -74,10 +75,10 @@ void app_flows_take(struct app_flows *self, uint8_t client, const uint8_t *frame
     if (is_app && !is_sent && segment.has_data)
         self->received_us[server->node] = now_us;
 
-    struct app_flow *flow = find(self, near, server->node);
+    struct app_flow *flow = find(self, client_end, server->node);
     if (is_syn && !is_sent) {
         *(flow != NULL ? flow : add(self)) =
-            (struct app_flow){ client, server->node, near->port, .opened_us = now_us };
+            (struct app_flow){ client, server->node, client_end->port, .opened_us = now_us };
     } else if (flow != NULL && (segment.flags & (FLAG_FIN | FLAG_RST)) != 0) {
         *flow = self->flow[--self->count];
     } else if (flow != NULL) {
@@ -96,10 +97,10 @@ void app_flows_forget(struct app_flows *self, uint8_t node) {
 
 /* Did the proxy open this connection for one that the application still has?  It also serves our
  * own client, and runs health checks. */
-static bool is_for_app(const struct app_flows *self, const struct app_flow *onward) {
+static bool is_for_app(const struct app_flows *self, const struct app_flow *upstream) {
     for (const struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {
-        const int64_t delay_us = onward->opened_us - flow->opened_us;
-        if (flow->client == SANDBOX_APP && flow->server == onward->client && delay_us >= 0 &&
+        const int64_t delay_us = upstream->opened_us - flow->opened_us;
+        if (flow->client == SANDBOX_APP && flow->server == upstream->client && delay_us >= 0 &&
             delay_us <= PROXY_DELAY_US)
             return true;
     }
@@ -115,13 +116,13 @@ static void add_if(bool condition, struct node_set *set, uint8_t node) {
 void app_flows_summarize(const struct app_flows *self, int64_t now_us, int64_t usual_gap_us,
                          struct app_connections *out) {
     const int64_t from_us = time_max(now_us - time_max(usual_gap_us, WINDOW_MIN_US), 0);
-    out->open = out->idle = out->in_use = out->connecting = out->answering = SET_EMPTY;
+    out->open = out->idle = out->in_use = out->connecting = out->responding = SET_EMPTY;
     out->kept_by_proxy = SET_EMPTY;
     out->has_one_address = self->first_address != 0 && !self->has_other_address;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         add_if(self->connected_us[node] > from_us, &out->connecting, node);
-        add_if(self->received_us[node] > from_us, &out->answering, node);
+        add_if(self->received_us[node] > from_us, &out->responding, node);
     }
 
     for (const struct app_flow *flow = self->flow; flow < self->flow + self->count; flow++) {

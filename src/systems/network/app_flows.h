@@ -41,8 +41,8 @@ void app_flows_init(struct app_flows *self, uint16_t port, struct node_set proxi
                     uint16_t proxy_port);
 
 /* Takes an Ethernet frame that the sandbox `client` has sent or received at now_us. */
-void app_flows_take(struct app_flows *self, uint8_t client, const uint8_t *frame, size_t length,
-                    int64_t now_us);
+void app_flows_observe(struct app_flows *self, uint8_t client, const uint8_t *frame, size_t length,
+                       int64_t now_us);
 
 /* Drops the connections that a node has opened, because it is down. */
 void app_flows_forget(struct app_flows *self, uint8_t node);

@@ -16,13 +16,13 @@
 
 #include "core/base/time.h"
 
-#define LOOK_EVERY_US (250 * US_PER_MS)
-#define WORTH_TELLING_US (2 * US_PER_S)
-enum { REPLY_BYTES = 32768, ACK_DELAY_MOST_MS = 250 };
+#define POLL_INTERVAL_US (250 * US_PER_MS)
+#define REPORT_AFTER_US (2 * US_PER_S)
+enum { REPLY_BYTES = 32768, ACK_DELAY_MAX_MS = 250 };
 enum { ESTABLISHED = 1, SYN_SENT = 2 }; /* states of TCP */
 
 struct socket_search {
-    int64_t now_us, asked_from_us;
+    int64_t now_us, sent_after_us;
     uint64_t known; /* the socket that has waited so far */
 
     /* The best so far. */
@@ -45,21 +45,22 @@ static bool has_sent_last(const struct tcp_info *tcp) {
         return tcp->tcpi_data_segs_out > 0;
     if (sent_ms != tcp->tcpi_last_data_recv)
         return sent_ms < tcp->tcpi_last_data_recv;
-    return ack_ms < sent_ms && sent_ms - ack_ms <= ACK_DELAY_MOST_MS;
+    return ack_ms < sent_ms && sent_ms - ack_ms <= ACK_DELAY_MAX_MS;
 }
 
-static void consider(struct socket_search *self, const struct inet_diag_msg *socket,
-                     const struct tcp_info *tcp) {
+static void rank_socket(struct socket_search *self, const struct inet_diag_msg *socket,
+                        const struct tcp_info *tcp) {
     const in_addr_t peer = address_of(socket, socket->id.idiag_dst);
-    const bool is_resending = tcp->tcpi_retransmits > 0;
-    const bool has_asked =
+    const bool is_retransmitting = tcp->tcpi_retransmits > 0;
+    const bool awaits_response =
         has_sent_last(tcp) &&
-        self->now_us - tcp->tcpi_last_data_sent * US_PER_MS >= self->asked_from_us;
-    if (peer == address_of(socket, socket->id.idiag_src) || (!is_resending && !has_asked))
+        self->now_us - tcp->tcpi_last_data_sent * US_PER_MS >= self->sent_after_us;
+    if (peer == address_of(socket, socket->id.idiag_src) ||
+        (!is_retransmitting && !awaits_response))
         return;
 
     /* Resending is the surer sign.  Of two alike, the known one has waited longer. */
-    const int rank = (is_resending ? 3 : 1) + (socket->idiag_inode == self->known);
+    const int rank = (is_retransmitting ? 3 : 1) + (socket->idiag_inode == self->known);
     if (rank > self->rank) {
         self->rank = rank;
         self->socket = socket->idiag_inode;
@@ -68,7 +69,7 @@ static void consider(struct socket_search *self, const struct inet_diag_msg *soc
 }
 
 /* Takes what a message says of one socket: a struct inet_diag_msg, and then attributes. */
-static void take_socket(struct socket_search *self, const char *bytes, size_t length) {
+static void parse_socket(struct socket_search *self, const char *bytes, size_t length) {
     struct inet_diag_msg socket;
     struct nlattr head;
     memcpy(&socket, bytes, sizeof socket);
@@ -82,9 +83,10 @@ static void take_socket(struct socket_search *self, const char *bytes, size_t le
 
         /* The struct grows from one version of Linux to the next. */
         struct tcp_info tcp = { 0 };
-        const size_t given = head.nla_len - sizeof head;
-        memcpy(&tcp, bytes + at + sizeof head, given < sizeof tcp ? given : sizeof tcp);
-        consider(self, &socket, &tcp);
+        const size_t attribute_bytes = head.nla_len - sizeof head;
+        memcpy(&tcp, bytes + at + sizeof head,
+               attribute_bytes < sizeof tcp ? attribute_bytes : sizeof tcp);
+        rank_socket(self, &socket, &tcp);
     }
 }
 
@@ -100,7 +102,7 @@ static bool read_sockets(struct socket_search *self, int fd) {
         memcpy(&head, reply + at, sizeof head);
         if (head.nlmsg_type != SOCK_DIAG_BY_FAMILY)
             return false;
-        take_socket(self, reply + at + sizeof head, head.nlmsg_len - sizeof head);
+        parse_socket(self, reply + at + sizeof head, head.nlmsg_len - sizeof head);
     }
 
     return true;
@@ -125,24 +127,24 @@ static void search_family(struct socket_search *self, uint8_t family) {
     close(fd);
 }
 
-enum unanswered_news unanswered_look(struct unanswered *self, int64_t now_us,
-                                     int64_t asked_from_us) {
-    if (now_us - self->looked_us < LOOK_EVERY_US)
-        return UNANSWERED_NOTHING;
+enum blocked_socket_change blocked_socket_poll(struct blocked_socket *self, int64_t now_us,
+                                               int64_t sent_after_us) {
+    if (now_us - self->polled_us < POLL_INTERVAL_US)
+        return BLOCKED_SOCKET_UNCHANGED;
 
-    struct socket_search found = { now_us, asked_from_us, .known = self->socket };
+    struct socket_search found = { now_us, sent_after_us, .known = self->socket };
     search_family(&found, AF_INET);
     search_family(&found, AF_INET6);
 
     const bool was_reported = self->is_reported;
-    self->looked_us = now_us;
+    self->polled_us = now_us;
     if (found.socket != self->socket) {
-        *self = (struct unanswered){ now_us, found.socket, .since_us = now_us };
+        *self = (struct blocked_socket){ now_us, found.socket, .since_us = now_us };
         (void)inet_ntop(AF_INET, &found.peer, self->peer, sizeof self->peer);
-        return was_reported ? UNANSWERED_OVER : UNANSWERED_NOTHING;
+        return was_reported ? BLOCKED_SOCKET_CLEARED : BLOCKED_SOCKET_UNCHANGED;
     }
 
-    self->is_reported = found.socket != 0 && now_us - self->since_us >= WORTH_TELLING_US;
-    return self->is_reported && !was_reported ? UNANSWERED_BEGUN : UNANSWERED_NOTHING;
+    self->is_reported = found.socket != 0 && now_us - self->since_us >= REPORT_AFTER_US;
+    return self->is_reported && !was_reported ? BLOCKED_SOCKET_DETECTED : BLOCKED_SOCKET_UNCHANGED;
 }
 #endif

@@ -27,7 +27,7 @@ enum { TCP_HEADER_WORDS = 12, TCP_FLAGS = 13, TCP_CHECKSUM = 16 };
 static const uint8_t address_prefix[] = { 2, 0, 0, 0, 0 };
 
 struct connection {
-    struct tcp_end end[2];
+    struct tcp_endpoint end[2];
     bool is_reset;
 };
 
@@ -65,7 +65,7 @@ bool segment_read(uint8_t from, const uint8_t *frame, size_t length, struct segm
         .from = { .node = from,
                   .address = get_number(ip + IP_SOURCE, 4),
                   .port = (uint16_t)get_number(tcp, 2),
-                  .expects = get_number(tcp + TCP_ACKNOWLEDGED, 4) },
+                  .expected_sequence = get_number(tcp + TCP_ACKNOWLEDGED, 4) },
         .to = { .node = to,
                 .address = get_number(ip + IP_DESTINATION, 4),
                 .port = (uint16_t)get_number(tcp + TCP_DESTINATION, 2) },
@@ -96,8 +96,8 @@ static void put_ethernet_address(uint8_t *at, uint8_t node) {
 
 /* Hands `to` an RST that seems to come from `from`.  It acknowledges what `from` expects, for
  * without that an end which has only sent its SYN would ignore it. */
-static void send_reset(struct connections *self, const struct tcp_end *from,
-                       const struct tcp_end *to) {
+static void send_reset(struct connections *self, const struct tcp_endpoint *from,
+                       const struct tcp_endpoint *to) {
     uint8_t frame[ETHERNET_BYTES + IP_BYTES + TCP_BYTES] = { 0 };
     uint8_t *ip = frame + ETHERNET_BYTES, *tcp = ip + IP_BYTES;
     put_ethernet_address(frame, to->node);
@@ -114,8 +114,8 @@ static void send_reset(struct connections *self, const struct tcp_end *from,
 
     put_number(tcp, 2, from->port);
     put_number(tcp + TCP_DESTINATION, 2, to->port);
-    put_number(tcp + TCP_SEQUENCE, 4, to->expects);
-    put_number(tcp + TCP_ACKNOWLEDGED, 4, from->expects);
+    put_number(tcp + TCP_SEQUENCE, 4, to->expected_sequence);
+    put_number(tcp + TCP_ACKNOWLEDGED, 4, from->expected_sequence);
     tcp[TCP_HEADER_WORDS] = TCP_BYTES / 4 << 4;
     tcp[TCP_FLAGS] = FLAG_RST | FLAG_ACK;
     /* TCP's checksum also covers the two addresses before it, the protocol and its own length. */
@@ -123,7 +123,7 @@ static void send_reset(struct connections *self, const struct tcp_end *from,
         tcp + TCP_CHECKSUM, 2,
         checksum(ip + IP_SOURCE, IP_BYTES - IP_SOURCE + TCP_BYTES, PROTOCOL_TCP + TCP_BYTES));
 
-    self->hand(self, to->node, frame, sizeof frame);
+    self->inject_frame(self, to->node, frame, sizeof frame);
 }
 
 /* ---- the records ---- */
@@ -132,14 +132,14 @@ static struct link_connections *link_of(struct connections *self, uint8_t one, u
     return one < other ? &self->link[one][other] : &self->link[other][one];
 }
 
-static bool is_same_end(const struct tcp_end *a, const struct tcp_end *b) {
+static bool is_same_end(const struct tcp_endpoint *a, const struct tcp_endpoint *b) {
     return a->node == b->node && a->address == b->address && a->port == b->port;
 }
 
 /* Returns the connection that a segment belongs to, or NULL. */
 static struct connection *find(const struct link_connections *link, const struct segment *segment) {
     for (size_t i = link->count; i-- > 0;) {
-        const struct tcp_end *end = link->connection[i].end;
+        const struct tcp_endpoint *end = link->connection[i].end;
         if ((is_same_end(&end[0], &segment->from) && is_same_end(&end[1], &segment->to)) ||
             (is_same_end(&end[1], &segment->from) && is_same_end(&end[0], &segment->to)))
             return &link->connection[i];
@@ -169,27 +169,28 @@ static void drop(struct link_connections *link, struct connection *connection) {
 }
 
 /* Is there no end left that a reset would be news to? */
-static bool is_over(const struct connection *connection) {
-    const struct tcp_end *end = connection->end;
+static bool is_fully_closed(const struct connection *connection) {
+    const struct tcp_endpoint *end = connection->end;
     return (end[0].has_closed || end[0].is_gone) && (end[1].has_closed || end[1].is_gone);
 }
 
 /* Begins a record at the server's SYN-ACK, which tells what both ends expect.  It replaces that of
  * an `earlier` connection with the same ports, if there is one. */
-static void open_connection(struct connections *self, const struct segment *answer,
+static void open_connection(struct connections *self, const struct segment *syn_ack,
                             struct connection *earlier) {
-    struct link_connections *link = link_of(self, answer->from.node, answer->to.node);
+    struct link_connections *link = link_of(self, syn_ack->from.node, syn_ack->to.node);
     struct connection *connection = earlier != NULL ? earlier : add(link);
     if (connection == NULL) {
-        self->no_memory = true;
+        self->out_of_memory = true;
         return;
     }
 
-    *connection = (struct connection){ .end = { answer->from, answer->to } };
-    connection->end[1].expects = answer->sequence + 1;
+    *connection = (struct connection){ .end = { syn_ack->from, syn_ack->to } };
+    connection->end[1].expected_sequence = syn_ack->sequence + 1;
 }
 
-bool connections_pass(struct connections *self, uint8_t from, const uint8_t *frame, size_t length) {
+bool connections_track(struct connections *self, uint8_t from, const uint8_t *frame,
+                       size_t length) {
     struct segment segment;
     if (!read_for_node(from, frame, length, &segment))
         return true;
@@ -207,10 +208,10 @@ bool connections_pass(struct connections *self, uint8_t from, const uint8_t *fra
         return false;
     }
 
-    struct tcp_end *sender = &connection->end[connection->end[1].node == from];
-    sender->expects = segment.from.expects;
+    struct tcp_endpoint *sender = &connection->end[connection->end[1].node == from];
+    sender->expected_sequence = segment.from.expected_sequence;
     sender->has_closed |= (segment.flags & FLAG_FIN) != 0;
-    if ((segment.flags & FLAG_RST) != 0 || is_over(connection))
+    if ((segment.flags & FLAG_RST) != 0 || is_fully_closed(connection))
         drop(link, connection);
 
     return true;
@@ -222,7 +223,7 @@ void connections_forget(struct connections *self, uint8_t node) {
         for (size_t i = link->count; i-- > 0;) {
             struct connection *connection = &link->connection[i];
             connection->end[connection->end[1].node == node].is_gone = true;
-            if (is_over(connection))
+            if (is_fully_closed(connection))
                 drop(link, connection);
         }
     }
@@ -243,19 +244,19 @@ void connections_reject(struct connections *self, uint8_t from, const uint8_t *f
     if (!read_for_node(from, frame, length, &segment) || (segment.flags & FLAG_RST) != 0)
         return;
 
-    segment.to.expects = segment.sequence + ((segment.flags & FLAG_SYN) != 0);
+    segment.to.expected_sequence = segment.sequence + ((segment.flags & FLAG_SYN) != 0);
     send_reset(self, &segment.to, &segment.from);
 }
 
 size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
     struct link_connections *link = link_of(self, one, other);
     const size_t earlier_count = link->reset_count;
-    self->has_news = true;
+    self->has_unreported_resets = true;
     link->was_reset = true;
 
     for (size_t i = 0; i < link->count; i++) {
         struct connection *connection = &link->connection[i];
-        const struct tcp_end *end = connection->end;
+        const struct tcp_endpoint *end = connection->end;
         if (connection->is_reset)
             continue;
 
@@ -269,10 +270,10 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other) {
     return link->reset_count - earlier_count;
 }
 
-struct command connections_take_news(struct connections *self) {
+struct command connections_report_resets(struct connections *self) {
     struct text counts = text_local(NOTE_BYTES), links = text_local(NOTE_BYTES);
     size_t total = 0;
-    self->has_news = false;
+    self->has_unreported_resets = false;
 
     for (uint8_t one = 0; one < NODES_MAX; one++) {
         for (uint8_t other = 0; other < NODES_MAX; other++) {
@@ -293,5 +294,5 @@ struct command connections_take_news(struct connections *self) {
     if (total == 0)
         return command_note(NOTE_WARNING,
                             text_temp("`reset` found no open TCP connection on %s", links.data));
-    return command_note(NOTE_REMARK, text_temp("TCP connections reset: %s", counts.data));
+    return command_note(NOTE_PLAIN, text_temp("TCP connections reset: %s", counts.data));
 }

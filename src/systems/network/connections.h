@@ -11,17 +11,17 @@
 
 enum { FLAG_FIN = 1, FLAG_SYN = 2, FLAG_RST = 4, FLAG_ACK = 16 };
 
-struct tcp_end {
-    uint8_t node; /* or SANDBOX_OUTSIDE, or SANDBOX_APP */
+struct tcp_endpoint {
+    uint8_t node; /* or SANDBOX_EXTERNAL, or SANDBOX_APP */
     uint32_t address;
     uint16_t port;
-    uint32_t expects; /* the sequence number */
-    bool has_closed;  /* it has sent FIN */
-    bool is_gone;     /* with its node's life */
+    uint32_t expected_sequence; /* the sequence number */
+    bool has_closed;            /* it has sent FIN */
+    bool is_gone;               /* with its node's life */
 };
 
 struct segment {
-    struct tcp_end from, to;
+    struct tcp_endpoint from, to;
     uint32_t sequence;
     uint8_t flags;
     bool has_data;
@@ -33,12 +33,12 @@ bool segment_read(uint8_t from, const uint8_t *frame, size_t length, struct segm
 
 struct connection;
 
-/* It begins all zero, but for `hand`. */
+/* It begins all zero, but for `inject_frame`. */
 struct connections {
     /* Gives a frame to a member at once, whatever the faults of its links. */
-    void (*hand)(struct connections *self, uint8_t to, const uint8_t *frame, size_t length);
-    bool has_news; /* for connections_take_news() */
-    bool no_memory;
+    void (*inject_frame)(struct connections *self, uint8_t to, const uint8_t *frame, size_t length);
+    bool has_unreported_resets; /* for connections_report_resets() */
+    bool out_of_memory;
 
     /* [one][other], with one < other. */
     struct link_connections {
@@ -51,7 +51,7 @@ struct connections {
 
 /* Takes in a frame that a member has sent.  Returns false if it belongs to a connection that has
  * been reset, and must be dropped. */
-bool connections_pass(struct connections *self, uint8_t from, const uint8_t *frame, size_t length);
+bool connections_track(struct connections *self, uint8_t from, const uint8_t *frame, size_t length);
 
 /* Answers a frame as a closed port would, if it has TCP: a new connection is refused, and the
  * sender's end of an open one is reset. */
@@ -64,7 +64,7 @@ size_t connections_reset(struct connections *self, uint8_t one, uint8_t other);
 
 /* Returns a note of how many open connections have been reset since the last call.  If there were
  * none, it is a warning. */
-struct command connections_take_news(struct connections *self);
+struct command connections_report_resets(struct connections *self);
 
 /* The node is down, and has lost its ends.  Its peers may still have theirs. */
 void connections_forget(struct connections *self, uint8_t node);

@@ -15,27 +15,27 @@
 #include "core/trace/cuts.h"
 #include "systems/subject/trace/writes.h"
 
-/* The ids of sandboxes are those of the nodes, CLIENT_OUTSIDE, and this one. */
-enum { OUTSIDE_APP = CLIENTS_MAX, SANDBOXES_MAX };
+/* The ids of sandboxes are those of the nodes, CLIENT_EXTERNAL, and this one. */
+enum { EXTERNAL_APP = CLIENTS_MAX, SANDBOXES_MAX };
 
 /* What decides where the client is, besides the cuts themselves. */
-struct outside_place {
+struct external_client_placement {
     struct node_set isolated; /* named by `isolate` since the last `partition` or plain `heal` */
     uint8_t leader;           /* who led when the present cuts began, or NODE_NONE */
 };
 
-struct outside_reach {
+struct external_client_reach {
     struct node_set to, from; /* the members that get its frames, and those whose frames it gets */
 };
 
-struct outside {
-    bool were_cuts; /* before the latest command */
-    struct outside_place place;
-    struct outside_reach reach;
+struct external_client {
+    bool had_cuts; /* before the latest command */
+    struct external_client_placement placement;
+    struct external_client_reach reach;
 };
 
 /* Begins with all of so many members in reach. */
-void outside_init(struct outside *self, uint8_t nodes);
+void external_client_init(struct external_client *self, uint8_t nodes);
 /* Is called after each command about links, with the cuts as it has left them. */
-void outside_follow(struct outside *self, const struct cuts *cuts, const struct command *command,
-                    uint8_t leader);
+void external_client_update(struct external_client *self, const struct cuts *cuts,
+                            const struct command *command, uint8_t leader);

@@ -66,8 +66,8 @@ static bool is_on_path(const struct packet_rule *rule, uint8_t from, uint8_t to)
            (filter->direction != BLOCK_OUTBOUND && packet_rule_covers(rule, to, from));
 }
 
-enum firewall_verdict firewall_judge(struct firewall *self, uint8_t from, uint8_t to,
-                                     struct ethernet_frame frame) {
+enum firewall_verdict firewall_filter(struct firewall *self, uint8_t from, uint8_t to,
+                                      struct ethernet_frame frame) {
     const struct headers headers = read_headers(frame);
     enum firewall_verdict verdict = FIREWALL_PASSES;
     for (int i = 0; i < self->rules.count && verdict != FIREWALL_REJECTS; i++) {

@@ -16,8 +16,8 @@ struct firewall {
 
 enum firewall_verdict { FIREWALL_PASSES, FIREWALL_DROPS, FIREWALL_REJECTS };
 
-/* What happens to this frame on its way from one member to another?  Either may be CLIENT_OUTSIDE.
+/* What happens to this frame on its way from one member to another?  Either may be CLIENT_EXTERNAL.
  * A rule that rejects comes before one that drops.  The later fragments of a datagram, which name
  * no ports, are dropped unless the first has passed. */
-enum firewall_verdict firewall_judge(struct firewall *self, uint8_t from, uint8_t to,
-                                     struct ethernet_frame frame);
+enum firewall_verdict firewall_filter(struct firewall *self, uint8_t from, uint8_t to,
+                                      struct ethernet_frame frame);

@@ -14,7 +14,7 @@
 #include "core/base/time.h"
 #include "runtime/program/process.h"
 
-#define LOOK_EVERY_US US_PER_S
+#define POLL_INTERVAL_US US_PER_S
 enum { OUTGOING_MAX = 256, LISTENERS_MAX = 32 };
 
 /* These count by name: their connections may be Unix sockets, or too short to be seen. */
@@ -33,28 +33,28 @@ struct sockets {
 };
 
 /* A row of /proc/net/tcp, whose fields but the last are hexadecimal. */
-struct row {
+struct tcp_row {
     char address[33], port[5], peer[33], peer_port[5], state[3], inode[21];
 };
 
-static void take_socket(struct sockets *self, const struct row *row) {
-    const unsigned long inode = strtoul(row->inode, NULL, 10);
-    if (text_equal(row->state, "0A") && self->listener_count < LISTENERS_MAX)
+static void add_socket(struct sockets *self, const struct tcp_row *tcp_row) {
+    const unsigned long inode = strtoul(tcp_row->inode, NULL, 10);
+    if (text_equal(tcp_row->state, "0A") && self->listener_count < LISTENERS_MAX)
         self->listener[self->listener_count++] =
-            (struct listener){ inode, strtoul(row->port, NULL, 16), false };
-    else if (!text_equal(row->state, "0A") && !text_equal(row->address, row->peer) && inode != 0 &&
-             self->outgoing_count < OUTGOING_MAX)
+            (struct listener){ inode, strtoul(tcp_row->port, NULL, 16), false };
+    else if (!text_equal(tcp_row->state, "0A") && !text_equal(tcp_row->address, tcp_row->peer) &&
+             inode != 0 && self->outgoing_count < OUTGOING_MAX)
         self->outgoing[self->outgoing_count++] = inode;
 }
 
-static void take_local_connection(struct sockets *self, const struct row *row) {
-    if (text_equal(row->state, "0A") || !text_equal(row->address, row->peer))
+static void add_local_connection(struct sockets *self, const struct tcp_row *tcp_row) {
+    if (text_equal(tcp_row->state, "0A") || !text_equal(tcp_row->address, tcp_row->peer))
         return;
 
     bool is_new = false;
     for (struct listener *at = self->listener; at < self->listener + self->listener_count; at++) {
-        if (at->port == strtoul(row->port, NULL, 16) ||
-            at->port == strtoul(row->peer_port, NULL, 16)) {
+        if (at->port == strtoul(tcp_row->port, NULL, 16) ||
+            at->port == strtoul(tcp_row->peer_port, NULL, 16)) {
             is_new |= !at->is_used;
             at->is_used = true;
         }
@@ -63,19 +63,21 @@ static void take_local_connection(struct sockets *self, const struct row *row) {
     self->used_port_count += is_new;
 }
 
-static void read_sockets(struct sockets *self, void (*take)(struct sockets *, const struct row *)) {
+static void read_sockets(struct sockets *self,
+                         void (*visit)(struct sockets *, const struct tcp_row *)) {
     static const char *const paths[] = { "/proc/net/tcp", "/proc/net/tcp6" };
     for (size_t i = 0; i < COUNT_OF(paths); i++) {
         char line[256];
-        struct row row;
+        struct tcp_row tcp_row;
         FILE *file = fopen(paths[i], "re");
         if (file == NULL)
             continue;
 
         while (fgets(line, sizeof line, file) != NULL) {
             if (sscanf(line, "%*s %32[0-9A-F]:%4s %32[0-9A-F]:%4s %2s %*s %*s %*s %*s %*s %20s",
-                       row.address, row.port, row.peer, row.peer_port, row.state, row.inode) == 6)
-                take(self, &row);
+                       tcp_row.address, tcp_row.port, tcp_row.peer, tcp_row.peer_port,
+                       tcp_row.state, tcp_row.inode) == 6)
+                visit(self, &tcp_row);
         }
         fclose(file);
     }
@@ -91,14 +93,14 @@ static bool is_known(const char *name) {
 }
 
 /* In a container that refuses to mount /proc, it lists the processes of the whole machine. */
-static bool is_in_sandbox(const struct process_seen *process) {
-    struct stat own, other;
-    return stat("/proc/self/ns/net", &own) == 0 &&
+static bool is_in_sandbox(const struct process_info *process) {
+    struct stat self_ns, other;
+    return stat("/proc/self/ns/net", &self_ns) == 0 &&
            stat(text_temp("/proc/%ld/ns/net", (long)process->pid), &other) == 0 &&
-           own.st_ino == other.st_ino;
+           self_ns.st_ino == other.st_ino;
 }
 
-static bool is_intermediary(const struct process_seen *process, const struct sockets *sockets,
+static bool is_intermediary(const struct process_info *process, const struct sockets *sockets,
                             bool has_local_clients) {
     if (is_known(process->name))
         return is_in_sandbox(process);
@@ -113,7 +115,7 @@ static bool is_intermediary(const struct process_seen *process, const struct soc
     for (const struct dirent *entry; (entry = readdir(descriptors)) != NULL;) {
         char target[40] = "";
         if (readlinkat(dirfd(descriptors), entry->d_name, target, sizeof target - 1) < 0 ||
-            !text_starts(target, "socket:["))
+            !text_starts_with(target, "socket:["))
             continue;
 
         const unsigned long inode = strtoul(target + strlen("socket:["), NULL, 10);
@@ -127,21 +129,21 @@ static bool is_intermediary(const struct process_seen *process, const struct soc
     return reaches_node && accepts;
 }
 
-bool intermediary_look(struct intermediary *self, int64_t now_us, bool has_request) {
-    if (self->name[0] != '\0' || now_us - self->looked_us < LOOK_EVERY_US)
+bool intermediary_poll(struct intermediary *self, int64_t now_us, bool has_request) {
+    if (self->name[0] != '\0' || now_us - self->polled_us < POLL_INTERVAL_US)
         return false;
 
     struct sockets sockets = { .outgoing_count = 0 };
-    self->looked_us = now_us;
-    read_sockets(&sockets, take_socket);
+    self->polled_us = now_us;
+    read_sockets(&sockets, add_socket);
     if (sockets.listener_count > 0)
-        read_sockets(&sockets, take_local_connection);
+        read_sockets(&sockets, add_local_connection);
 
     DIR *proc = opendir("/proc");
     if (proc == NULL)
         return false;
 
-    for (struct process_seen process; self->name[0] == '\0' && process_next(proc, &process);) {
+    for (struct process_info process; self->name[0] == '\0' && process_next(proc, &process);) {
         if (is_intermediary(&process, &sockets, sockets.used_port_count > has_request))
             text_format(self->name, sizeof self->name, "%s", process.name);
     }

@@ -9,7 +9,7 @@
 
 /* It begins all zero. */
 struct intermediary {
-    int64_t looked_us;
+    int64_t polled_us;
     char name[APP_PROCESS_NAME_BYTES]; /* "" until one is found */
 };
 
@@ -17,4 +17,4 @@ struct intermediary {
  * or another process that has a connection to a node and accepts TCP connections from within the
  * sandbox.  has_request: --request runs, which accounts for the connections to one port.
  * now_us is real time. */
-bool intermediary_look(struct intermediary *self, int64_t now_us, bool has_request);
+bool intermediary_poll(struct intermediary *self, int64_t now_us, bool has_request);

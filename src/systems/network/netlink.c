@@ -25,7 +25,7 @@ struct rtattr *netlink_add(struct netlink_request *self, uint16_t type, const vo
     return out;
 }
 
-void netlink_enclose(struct netlink_request *self, struct rtattr *outer) {
+void netlink_end_nested(struct netlink_request *self, struct rtattr *outer) {
     outer->rta_len = (uint16_t)((char *)self + self->head.nlmsg_len - (char *)outer);
 }
 
@@ -33,18 +33,18 @@ bool netlink_send(const struct netlink_request *self) {
     struct {
         struct nlmsghdr head;
         struct nlmsgerr error;
-    } answer;
+    } reply;
     const int kernel = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE);
     if (kernel < 0)
         return false;
 
-    const bool answered = send(kernel, self, self->head.nlmsg_len, 0) > 0 &&
-                          recv(kernel, &answer, sizeof answer, 0) == sizeof answer;
+    const bool has_reply = send(kernel, self, self->head.nlmsg_len, 0) > 0 &&
+                           recv(kernel, &reply, sizeof reply, 0) == sizeof reply;
     close(kernel);
     /* The kernel's answer has 0 or a negative errno. */
-    if (answered)
-        errno = -answer.error.error;
+    if (has_reply)
+        errno = -reply.error.error;
 
-    return answered && errno == 0;
+    return has_reply && errno == 0;
 }
 #endif

@@ -45,7 +45,7 @@ struct payload payload_from(struct payload self, size_t offset) {
     return self;
 }
 
-bool traffic_init(struct traffic_namer *self, const char *ports) {
+bool traffic_init(struct traffic_sampler *self, const char *ports) {
     static const char letters[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
     memset(self, 0, sizeof *self);
@@ -94,7 +94,7 @@ static struct traffic_recent *cache_touch(struct traffic_recent *table, uint32_t
 
 /* Fills in the port and label of a TCP or UDP packet; `segment` begins with its two ports.  The
  * server has the port that is listed, or else the lower one. */
-static void read_ports(const struct traffic_namer *self, struct payload segment,
+static void read_ports(const struct traffic_sampler *self, struct payload segment,
                        struct packet *out) {
     const uint64_t from = payload_number(segment, 0, 2), to = payload_number(segment, 2, 2);
     out->port = (uint16_t)(from < to ? from : to);
@@ -112,7 +112,7 @@ static void read_ports(const struct traffic_namer *self, struct payload segment,
 /* Describes a TCP segment in *out.  The link remembers the next sequence number of each
  * connection, to recognise retransmissions.  Returns false for a bare
  * acknowledgement. */
-static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
+static bool read_tcp(const struct traffic_sampler *self, struct traffic_link *link, int64_t now_us,
                      struct payload segment, struct packet *out) {
     enum { FIN = 1, SYN = 2, RST = 4, ACK = 16 };
     /* A TCP header has the two ports at byte 0, the sequence number at 4, its own length in
@@ -160,8 +160,8 @@ static bool read_tcp(const struct traffic_namer *self, struct traffic_link *link
 
 /* Describes an Ethernet frame in *out; the offsets are those of the Ethernet, ARP and IPv4
  * headers.  Returns false if the frame is only to be counted. */
-static bool read_frame(const struct traffic_namer *self, struct traffic_link *link, int64_t now_us,
-                       struct payload frame, struct packet *out) {
+static bool read_frame(const struct traffic_sampler *self, struct traffic_link *link,
+                       int64_t now_us, struct payload frame, struct packet *out) {
     enum { IPV4 = 0x800, ARP = 0x806, ICMP = 1, TCP = 6, UDP = 17, VRRP = 112 };
     /* The Ethernet header has 14 bytes, of which the last two tell the type of the content. */
     struct payload ip = payload_from(frame, 14);
@@ -227,7 +227,7 @@ static uint32_t kind_key(const struct packet *packet) {
 }
 
 static void describe(const struct packet *packet, struct packet_summary *out) {
-    struct text name = text_in(out->name, sizeof out->name);
+    struct text name = text_init(out->name, sizeof out->name);
     if (packet->name != NULL)
         text_add(&name, packet->name);
     else if (packet->label != NULL)
@@ -235,15 +235,15 @@ static void describe(const struct packet *packet, struct packet_summary *out) {
     else
         text_addf(&name, "%s %u", packet->transport, packet->port);
 
-    struct text detail = text_in(out->detail, sizeof out->detail);
+    struct text detail = text_init(out->detail, sizeof out->detail);
     text_add(&detail, packet->transport);
     if (packet->port != 0)
         text_addf(&detail, " %u", packet->port);
     text_addf(&detail, ", %zu B", packet->bytes);
 }
 
-bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, uint8_t to,
-                    const uint8_t *frame, size_t length, struct packet_summary *out) {
+bool traffic_sample_packet(struct traffic_sampler *self, int64_t now_us, uint8_t from, uint8_t to,
+                           const uint8_t *frame, size_t length, struct packet_summary *out) {
     REQUIRE(from < NODES_MAX && to < NODES_MAX);
 
     struct traffic_link *link = &self->links[from][to];
@@ -260,7 +260,7 @@ bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, ui
     if (!is_new && !rate_allows(&link->routine_us, now_us, routine_rate))
         return false;
 
-    *out = (struct packet_summary){ .routine = !is_new,
+    *out = (struct packet_summary){ .is_routine = !is_new,
                                     .packets = link->packets,
                                     .bytes = link->bytes };
     describe(&packet, out);

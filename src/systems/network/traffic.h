@@ -45,7 +45,7 @@ struct traffic_port {
     char label[EVENT_WORD_BYTES];
 };
 
-struct traffic_namer {
+struct traffic_sampler {
     struct traffic_port ports[TRAFFIC_PORTS_MAX];
     size_t port_count;
     struct traffic_link links[NODES_MAX][NODES_MAX];
@@ -54,17 +54,17 @@ struct traffic_namer {
 struct packet_summary {
     char name[EVENT_WORD_BYTES]; /* "sentinel data", "udp 7000", "connect", "ARP" */
     char detail[64];             /* "tcp 2380, 84 B" */
-    bool routine;                /* a sample of the steady traffic */
+    bool is_routine;             /* a sample of the steady traffic */
     uint32_t packets;            /* on this link since the last reported one, this one included */
     uint64_t bytes;              /* of those packets */
 };
 
 /* Clears *self and reads a list of ports with their labels, such as "6379=redis 7000=gossip".
  * Returns false if the list is malformed. */
-bool traffic_init(struct traffic_namer *self, const char *ports);
+bool traffic_init(struct traffic_sampler *self, const char *ports);
 
 /* Counts an Ethernet frame on its link, a broadcast once for each receiver.  now_us >= 0 never
  * falls.  Returns true if it is to become an event; *out then describes it, with the counts since
  * the link's last event. */
-bool traffic_packet(struct traffic_namer *self, int64_t now_us, uint8_t from, uint8_t to,
-                    const uint8_t *frame, size_t length, struct packet_summary *out);
+bool traffic_sample_packet(struct traffic_sampler *self, int64_t now_us, uint8_t from, uint8_t to,
+                           const uint8_t *frame, size_t length, struct packet_summary *out);

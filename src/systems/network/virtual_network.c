@@ -31,33 +31,37 @@
 #include "systems/subject/trace/writes.h"
 
 /* Shows app_flows a frame as its client sees it: when the client sends it, or when it arrives. */
-static void observe(struct network *self, uint8_t client, struct ethernet_frame frame) {
-    app_flows_take(&self->app_flows, client, frame.data, frame.length, self->host->sim.ring.now_us);
+static void observe(struct virtual_network *self, uint8_t client, struct ethernet_frame frame) {
+    app_flows_observe(&self->app_flows, client, frame.data, frame.length,
+                      self->host->sim.network.now_us);
 }
 
 /* Hands a member the segment with which a firewall on its link resets a connection. */
-static void hand_reset(struct connections *connections, uint8_t to, const uint8_t *frame,
-                       size_t length) {
-    struct network *self =
-        (struct network *)((char *)connections - offsetof(struct network, connections));
-    const uint8_t id = to == SANDBOX_APP       ? OUTSIDE_APP
-                       : to == SANDBOX_OUTSIDE ? CLIENT_OUTSIDE
-                                               : to;
+static void inject_reset(struct connections *connections, uint8_t to, const uint8_t *frame,
+                         size_t length) {
+    struct virtual_network *self =
+        (struct virtual_network *)((char *)connections -
+                                   offsetof(struct virtual_network, connections));
+    const uint8_t id = to == SANDBOX_APP        ? EXTERNAL_APP
+                       : to == SANDBOX_EXTERNAL ? CLIENT_EXTERNAL
+                                                : to;
     observe(self, to, (struct ethernet_frame){ frame, length });
-    sandbox_write_frame(self->interface[id].packets, (struct ethernet_frame){ frame, length });
+    sandbox_write_frame(self->interface[id].packet_fd, (struct ethernet_frame){ frame, length });
 }
 
-void network_init(struct network *self, struct host *host, struct impact_counter *impacts) {
+void virtual_network_init(struct virtual_network *self, struct host *host,
+                          struct impact_counter *impacts) {
     self->host = host;
     self->impacts = impacts;
     self->nodes = host->header.elect.nodes;
-    self->connections.hand = hand_reset;
-    outside_init(&self->outside, self->nodes);
+    self->connections.inject_frame = inject_reset;
+    external_client_init(&self->external, self->nodes);
     for (uint8_t id = 0; id < SANDBOXES_MAX; id++)
-        self->interface[id].packets = -1;
+        self->interface[id].packet_fd = -1;
 }
 
-enum err network_name_ports(struct network *self, const char *ports, struct err_info *info) {
+enum err virtual_network_label_ports(struct virtual_network *self, const char *ports,
+                                     struct err_info *info) {
     if (!traffic_init(&self->traffic, ports))
         return err_describe(info, ERR_USAGE, "ports: `%s`; expected PORT=LABEL ...", ports);
 
@@ -70,123 +74,125 @@ enum err network_name_ports(struct network *self, const char *ports, struct err_
     return ERR_NONE;
 }
 
-void network_close(struct network *self) {
+void virtual_network_close(struct virtual_network *self) {
     for (uint8_t id = 0; id < SANDBOXES_MAX; id++)
-        sys_close(&self->interface[id].packets);
+        sys_close(&self->interface[id].packet_fd);
     connections_free(&self->connections);
 }
 
-void network_attach(struct network *self, uint8_t id, int packets) {
-    self->interface[id].packets = packets;
+void virtual_network_attach(struct virtual_network *self, uint8_t id, int packet_fd) {
+    self->interface[id].packet_fd = packet_fd;
 }
 
-void network_detach(struct network *self, uint8_t id) {
-    close(self->interface[id].packets);
-    self->interface[id] = (struct network_interface){ .packets = -1 };
+void virtual_network_detach(struct virtual_network *self, uint8_t id) {
+    close(self->interface[id].packet_fd);
+    self->interface[id] = (struct virtual_interface){ .packet_fd = -1 };
     connections_forget(&self->connections, id);
     app_flows_forget(&self->app_flows, id);
 }
 
-int network_socket(const struct network *self, uint8_t id) {
-    return self->interface[id].packets;
+int virtual_network_socket(const struct virtual_network *self, uint8_t id) {
+    return self->interface[id].packet_fd;
 }
 
 /* ---- frames ---- */
 
 /* Applies the rules of `block` to a frame.  No rejection comes back over a link that is cut. */
-static bool passes_firewall(struct network *self, uint8_t from, uint8_t to,
+static bool passes_firewall(struct virtual_network *self, uint8_t from, uint8_t to,
                             struct ethernet_frame frame) {
-    const struct ring *ring = &self->host->sim.ring;
-    const enum firewall_verdict verdict = firewall_judge(&self->firewall, from, to, frame);
+    const struct network *ring = &self->host->sim.network;
+    const enum firewall_verdict verdict = firewall_filter(&self->firewall, from, to, frame);
     if (verdict != FIREWALL_PASSES && ring->node[to].alive)
         impact_counter_add(self->impacts, from, IMPACT_PACKETS_DROPPED, 1);
-    if (verdict == FIREWALL_REJECTS && ring_runs(ring, to) &&
+    if (verdict == FIREWALL_REJECTS && network_is_running(ring, to) &&
         set_has(cuts_mutual(&ring->cuts, from), to))
         connections_reject(&self->connections, from, frame.data, frame.length);
     return verdict == FIREWALL_PASSES;
 }
 
-static uint8_t address_of_outside(uint8_t id) {
-    return id == OUTSIDE_APP ? SANDBOX_APP : SANDBOX_OUTSIDE;
+static uint8_t address_of_external(uint8_t id) {
+    return id == EXTERNAL_APP ? SANDBOX_APP : SANDBOX_EXTERNAL;
 }
 
 /* Hands a member's frame to a sandbox outside, if it is meant for that and gets there. */
-static void send_to_outside(struct network *self, uint8_t from, uint8_t to,
-                            struct ethernet_frame frame) {
-    if (self->interface[to].packets < 0 || !set_has(self->outside.reach.from, from) ||
-        !sandbox_is_for(frame.data, address_of_outside(to)))
+static void send_to_external(struct virtual_network *self, uint8_t from, uint8_t to,
+                             struct ethernet_frame frame) {
+    if (self->interface[to].packet_fd < 0 || !set_has(self->external.reach.from, from) ||
+        !sandbox_frame_is_for(frame.data, address_of_external(to)))
         return;
 
-    if (firewall_judge(&self->firewall, from, CLIENT_OUTSIDE, frame) != FIREWALL_PASSES) {
+    if (firewall_filter(&self->firewall, from, CLIENT_EXTERNAL, frame) != FIREWALL_PASSES) {
         impact_counter_add(self->impacts, from, IMPACT_PACKETS_DROPPED, 1);
         return;
     }
 
-    observe(self, address_of_outside(to), frame);
-    sandbox_write_frame(self->interface[to].packets, frame);
+    observe(self, address_of_external(to), frame);
+    sandbox_write_frame(self->interface[to].packet_fd, frame);
 }
 
 /* The other way round.  A member that is paused gets the frame, too, and its kernel's answers wait
  * until it is resumed. */
-static void send_from_outside(struct network *self, uint8_t from, uint8_t to,
-                              struct ethernet_frame frame) {
-    const struct ring *ring = &self->host->sim.ring;
-    if (!ring->node[to].alive || !set_has(self->outside.reach.to, to) ||
-        !sandbox_is_for(frame.data, to))
+static void send_from_external(struct virtual_network *self, uint8_t from, uint8_t to,
+                               struct ethernet_frame frame) {
+    const struct network *ring = &self->host->sim.network;
+    if (!ring->node[to].alive || !set_has(self->external.reach.to, to) ||
+        !sandbox_frame_is_for(frame.data, to))
         return;
 
     const enum firewall_verdict verdict =
-        firewall_judge(&self->firewall, CLIENT_OUTSIDE, to, frame);
+        firewall_filter(&self->firewall, CLIENT_EXTERNAL, to, frame);
     if (verdict == FIREWALL_PASSES)
-        sandbox_write_frame(self->interface[to].packets, frame);
+        sandbox_write_frame(self->interface[to].packet_fd, frame);
     else
         impact_counter_add(self->impacts, to, IMPACT_PACKETS_DROPPED, 1);
 
-    if (verdict == FIREWALL_REJECTS && ring_runs(ring, to) && set_has(self->outside.reach.from, to))
-        connections_reject(&self->connections, address_of_outside(from), frame.data, frame.length);
+    if (verdict == FIREWALL_REJECTS && network_is_running(ring, to) &&
+        set_has(self->external.reach.from, to))
+        connections_reject(&self->connections, address_of_external(from), frame.data, frame.length);
 }
 
-static void send_on_link(struct network *self, uint8_t from, uint8_t to,
+static void send_on_link(struct virtual_network *self, uint8_t from, uint8_t to,
                          struct ethernet_frame frame) {
-    struct ring *ring = &self->host->sim.ring;
+    struct network *ring = &self->host->sim.network;
 
     /* Only a few frames become events.  The others travel `unreported`, as do the last
      * ones of a node that has crashed. */
     struct packet_summary summary = { .packets = 0 };
     const bool reported =
-        ring->node[from].alive &&
-        traffic_packet(&self->traffic, ring->now_us, from, to, frame.data, frame.length, &summary);
+        ring->node[from].alive && traffic_sample_packet(&self->traffic, ring->now_us, from, to,
+                                                        frame.data, frame.length, &summary);
     const struct message message = { .from = from, .term = TERM_NONE };
     struct body body = {
         .ethernet_frame = frame.data,
         .length = frame.length,
         .unreported = !reported,
         .detail = summary.detail,
-        .routine = summary.routine,
+        .routine = summary.is_routine,
         .packets = summary.packets,
         .bytes = summary.bytes < UINT32_MAX ? (uint32_t)summary.bytes : UINT32_MAX,
     };
     memcpy(body.type, summary.name, sizeof body.type);
     if (ring->node[to].alive && !cuts_reach(&ring->cuts, from, to))
         impact_counter_add(self->impacts, from, IMPACT_PACKETS_DROPPED, 1);
-    (void)ring_send(ring, to, &message, &body);
+    (void)network_send(ring, to, &message, &body);
 }
 
-bool network_forward(struct network *self, uint8_t from, struct node_set apart) {
+bool virtual_network_forward(struct virtual_network *self, uint8_t from,
+                             struct node_set separated) {
     uint8_t buffer[SANDBOX_FRAME_BYTES];
     struct ethernet_frame frame;
-    if (!sandbox_read_frame(self->interface[from].packets, buffer, &frame))
+    if (!sandbox_read_frame(self->interface[from].packet_fd, buffer, &frame))
         return false;
 
-    if (!connections_pass(&self->connections, from, frame.data, frame.length))
+    if (!connections_track(&self->connections, from, frame.data, frame.length))
         return true;
 
     observe(self, from, frame);
-    send_to_outside(self, from, CLIENT_OUTSIDE, frame);
-    send_to_outside(self, from, OUTSIDE_APP, frame);
+    send_to_external(self, from, CLIENT_EXTERNAL, frame);
+    send_to_external(self, from, EXTERNAL_APP, frame);
     for (uint8_t to = 0; to < self->nodes; to++) {
-        const bool are_apart = set_has(apart, from) && set_has(apart, to);
-        if (to != from && !are_apart && sandbox_is_for(frame.data, to) &&
+        const bool are_separated = set_has(separated, from) && set_has(separated, to);
+        if (to != from && !are_separated && sandbox_frame_is_for(frame.data, to) &&
             passes_firewall(self, from, to, frame))
             send_on_link(self, from, to, frame);
     }
@@ -194,96 +200,98 @@ bool network_forward(struct network *self, uint8_t from, struct node_set apart) 
     return true;
 }
 
-bool network_forward_outside(struct network *self, uint8_t from) {
+bool virtual_network_forward_external(struct virtual_network *self, uint8_t from) {
     uint8_t buffer[SANDBOX_FRAME_BYTES];
     struct ethernet_frame frame;
-    if (!sandbox_read_frame(self->interface[from].packets, buffer, &frame))
+    if (!sandbox_read_frame(self->interface[from].packet_fd, buffer, &frame))
         return false;
 
-    observe(self, address_of_outside(from), frame);
+    observe(self, address_of_external(from), frame);
     for (uint8_t to = 0; to < self->nodes; to++)
-        send_from_outside(self, from, to, frame);
+        send_from_external(self, from, to, frame);
     return true;
 }
 
-void network_deliver(struct network *self, uint8_t id, const struct frame *frame) {
+void virtual_network_deliver(struct virtual_network *self, uint8_t id, const struct frame *frame) {
     const struct body *body = frame->body;
     const struct ethernet_frame arrived = { body->ethernet_frame, body->length };
     observe(self, id, arrived);
-    sandbox_write_frame(self->interface[id].packets, arrived);
+    sandbox_write_frame(self->interface[id].packet_fd, arrived);
 }
 
 /* ---- faults ---- */
 
 /* Takes the carrier from an interface that is unplugged, or gives it back. */
-static void follow_cable(struct network *self, uint8_t id) {
-    struct network_interface *interface = &self->interface[id];
-    const bool is_unplugged = set_has(self->host->sim.ring.cuts.unplugged, id);
-    if (!self->host->sim.ring.node[id].alive || interface->lacks_carrier == is_unplugged)
+static void sync_carrier(struct virtual_network *self, uint8_t id) {
+    struct virtual_interface *interface = &self->interface[id];
+    const bool is_unplugged = set_has(self->host->sim.network.cuts.unplugged, id);
+    if (!self->host->sim.network.node[id].alive || interface->is_carrier_down == is_unplugged)
         return;
 
-    interface->lacks_carrier = is_unplugged;
-    if (!sandbox_set_carrier(interface->packets, !is_unplugged))
+    interface->is_carrier_down = is_unplugged;
+    if (!sandbox_set_carrier(interface->packet_fd, !is_unplugged))
         host_error(self->host, id,
                    text_temp("%s's carrier cannot be changed: %s", node_name(id), strerror(errno)));
     else if (is_unplugged)
         impact_counter_add(self->impacts, id, IMPACT_CARRIERS_LOST, 1);
 }
 
-void network_follow_cables(struct network *self) {
+void virtual_network_sync_carriers(struct virtual_network *self) {
     for (uint8_t id = 0; id < self->nodes; id++)
-        follow_cable(self, id);
+        sync_carrier(self, id);
 }
 
 /* Takes down the interfaces that a command with `ifdown` names, and brings those up again that are
  * no longer unplugged. */
-static void follow_interfaces(struct network *self, const struct command *command) {
-    const struct ring *ring = &self->host->sim.ring;
-    const bool takes_down = command->kind == COMMAND_UNPLUG && command->is_ifdown;
+static void sync_interfaces(struct virtual_network *self, const struct command *command) {
+    const struct network *ring = &self->host->sim.network;
+    const bool is_ifdown_command = command->kind == COMMAND_UNPLUG && command->is_ifdown;
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        struct network_interface *interface = &self->interface[id];
-        const bool is_down = set_has(ring->cuts.unplugged, id) &&
-                             (interface->is_ifdown || (takes_down && set_has(command->who, id)));
+        struct virtual_interface *interface = &self->interface[id];
+        const bool is_down =
+            set_has(ring->cuts.unplugged, id) &&
+            (interface->is_ifdown || (is_ifdown_command && set_has(command->nodes, id)));
         if (!ring->node[id].alive || is_down == interface->is_ifdown)
             continue;
 
         interface->is_ifdown = is_down;
-        if (!sandbox_set_interface(interface->packets, id, self->nodes, !is_down))
+        if (!sandbox_set_interface(interface->packet_fd, id, self->nodes, !is_down))
             host_error(
                 self->host, id,
                 text_temp("%s's interface cannot be changed: %s", node_name(id), strerror(errno)));
     }
 }
 
-void network_follow_links(struct network *self, const struct command *command) {
-    struct ring *ring = &self->host->sim.ring;
+void virtual_network_sync_links(struct virtual_network *self, const struct command *command) {
+    struct network *ring = &self->host->sim.network;
     const enum rules_change change = packet_rules_command(&self->firewall.rules, command);
     if (change == RULES_FULL)
         host_error(self->host, NODE_NONE,
                    text_temp("at most %d different rules can be in force", PACKET_RULES_MAX));
     if (change == RULES_UNCHANGED && system_command_kind(command) == SYSTEM_COMMAND_UNBLOCK)
-        ring_note(&self->host->sim.ring, NOTE_WARNING,
-                  text_temp("`unblock` found no rule with these words on %s",
-                            short_names(command->who).data));
+        network_note(&self->host->sim.network, NOTE_WARNING,
+                     text_temp("`unblock` found no rule with these words on %s",
+                               short_names(command->nodes).data));
 
-    follow_interfaces(self, command);
-    outside_follow(&self->outside, &ring->cuts, command, set_first(query_leaders(self->host)));
+    sync_interfaces(self, command);
+    external_client_update(&self->external, &ring->cuts, command,
+                           set_first(query_leaders(self->host)));
 }
 
-bool network_needs_heal(const struct network *self) {
-    return cuts_any(&self->host->sim.ring.cuts) || self->firewall.rules.count > 0;
+bool virtual_network_needs_heal(const struct virtual_network *self) {
+    return cuts_any(&self->host->sim.network.cuts) || self->firewall.rules.count > 0;
 }
 
-void network_reset(struct network *self, uint8_t one, uint8_t other) {
+void virtual_network_reset(struct virtual_network *self, uint8_t one, uint8_t other) {
     impact_counter_add(self->impacts, one, IMPACT_CONNECTIONS_RESET,
                        connections_reset(&self->connections, one, other));
 }
 
-void network_note_resets(struct network *self) {
-    if (!self->connections.has_news)
+void virtual_network_report_resets(struct virtual_network *self) {
+    if (!self->connections.has_unreported_resets)
         return;
 
-    const struct command news = connections_take_news(&self->connections);
-    ring_command(&self->host->sim.ring, &news);
+    const struct command note = connections_report_resets(&self->connections);
+    network_command(&self->host->sim.network, &note);
 }

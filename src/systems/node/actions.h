@@ -19,7 +19,7 @@
 struct node_actions {
     char running[ACTION_NAME_BYTES]; /* the action, or "" */
     long id;                         /* by which its answer is known */
-    int64_t until_us;                /* then it is given up on; TIME_NEVER */
+    int64_t deadline_us;             /* then it is given up on; TIME_NEVER */
     char result[EVENT_TEXT_BYTES];   /* the last line of its verb, during a restart */
     bool has_started;                /* the start command of this life */
     bool is_stopping;
@@ -30,13 +30,13 @@ struct actions {
     struct host *host;     /* borrowed */
     struct node_set nodes; /* that have a supervisor */
     /* The steps that have not succeeded yet. */
-    bool owes_before_start, owes_after_start;
+    bool is_before_start_pending, is_after_start_pending;
     int server_stop_signal;
     long last_id;
     struct node_actions node[NODES_MAX];
 
     /* News for the owner, who clears them. */
-    bool has_acted;               /* an action has ended, which may have lost writes */
+    bool has_finished_action;     /* an action has ended, which may have lost writes */
     struct err_info failure;      /* why the cluster cannot start, or "" */
     struct node_set to_shut_down; /* for the restart that their action ends with */
 };
@@ -48,9 +48,9 @@ void actions_init(struct actions *self, struct host *host, const struct system_c
 void actions_start(struct actions *self, uint8_t node);
 void actions_stop(struct actions *self, uint8_t node);
 /* Does the part of any command that concerns this node's actions or components. */
-void actions_command(struct actions *self, uint8_t node, const struct command *command);
+void actions_handle_command(struct actions *self, uint8_t node, const struct command *command);
 /* Takes a line from a member.  Returns false if it is not from its supervisor. */
-bool actions_take_line(struct actions *self, uint8_t node, const char *line);
+bool actions_handle_line(struct actions *self, uint8_t node, const char *line);
 /* Does what is due ten times a second, with at most two events. */
 void actions_tick(struct actions *self);
 
@@ -58,8 +58,8 @@ void actions_tick(struct actions *self);
 struct node_set actions_due_restarts(const struct actions *self);
 
 /* Has a step that runs once yet to succeed?  Until then all members count as `starting`. */
-static inline bool actions_delay_start(const struct actions *self) {
-    return self->owes_before_start || self->owes_after_start;
+static inline bool actions_has_pending_setup(const struct actions *self) {
+    return self->is_before_start_pending || self->is_after_start_pending;
 }
 /* Adds which step that is.  Returns the node that runs it. */
 uint8_t actions_describe_start(const struct actions *self, struct text *out);

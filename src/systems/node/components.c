@@ -19,20 +19,20 @@
 #include "runtime/threads/sys.h"
 #include "systems/subject/trace/component.h"
 
-enum { HELD_MAX = 4096, COMMAND_LINE_BYTES = 8192 };
-#define DYING_NS NS_PER_S
+enum { PIDS_MAX = 4096, COMMAND_LINE_BYTES = 8192 };
+#define KILL_WAIT_NS NS_PER_S
 
 /* The processes of a component that have been sent SIGSTOP.  The supervisor may be frozen at any
  * point, so a process is listed before it is counted, and counted before it is stopped. */
-struct held {
+struct pid_list {
     atomic_int count;
-    pid_t pid[HELD_MAX];
+    pid_t pid[PIDS_MAX];
 };
 
 struct components {
     const char *text[COMPONENT_COUNT];
-    struct held held[COMPONENT_COUNT];
-    struct held leaving[COMPONENT_COUNT]; /* those of the last graceful shutdown */
+    struct pid_list paused[COMPONENT_COUNT];
+    struct pid_list stopping[COMPONENT_COUNT]; /* those of the last graceful shutdown */
 };
 
 struct components *components_open(const char *manager, const char *server) {
@@ -69,32 +69,32 @@ static bool is_alive(pid_t pid) {
 }
 
 /* Returns the first component whose text a process has in its command line, or COMPONENT_COUNT. */
-static enum component named_by(const struct components *self, pid_t pid) {
+static enum component component_of(const struct components *self, pid_t pid) {
     char line[COMMAND_LINE_BYTES];
     if (!read_command_line(pid, line))
         return COMPONENT_COUNT;
 
-    enum component which = 0;
-    while (which < COMPONENT_COUNT &&
-           (self->text[which][0] == '\0' || strstr(line, self->text[which]) == NULL))
-        which++;
-    return which;
+    enum component component = 0;
+    while (component < COMPONENT_COUNT &&
+           (self->text[component][0] == '\0' || strstr(line, self->text[component]) == NULL))
+        component++;
+    return component;
 }
 
-/* Does the process belong to the component, and descend from us other than through `spared`? */
-static bool belongs(const struct components *self, enum component which, pid_t spared,
-                    struct process_seen process) {
-    enum component nearest = named_by(self, process.pid);
-    if (which == COMPONENT_MANAGER ? nearest != which : !is_alive(process.pid))
+/* Does the process belong to the component, and descend from us other than through `exempt_pid`? */
+static bool belongs_to_component(const struct components *self, enum component component,
+                                 pid_t exempt_pid, struct process_info process) {
+    enum component nearest = component_of(self, process.pid);
+    if (component == COMPONENT_MANAGER ? nearest != component : !is_alive(process.pid))
         return false;
 
-    while (process.pid != spared) {
+    while (process.pid != exempt_pid) {
         if (process.parent == getpid())
-            return nearest == which;
+            return nearest == component;
         if (!process_inspect(process.parent, &process))
             return false;
         if (nearest == COMPONENT_COUNT)
-            nearest = named_by(self, process.pid);
+            nearest = component_of(self, process.pid);
     }
 
     return false;
@@ -102,125 +102,127 @@ static bool belongs(const struct components *self, enum component which, pid_t s
 
 /* Opens /proc.  Returns NULL if it is not the sandbox's own. */
 static DIR *open_proc(void) {
-    char own[24] = "";
-    (void)!readlink("/proc/self", own, sizeof own - 1);
-    return strtol(own, NULL, 10) == getpid() ? opendir("/proc") : NULL;
+    char self_pid[24] = "";
+    (void)!readlink("/proc/self", self_pid, sizeof self_pid - 1);
+    return strtol(self_pid, NULL, 10) == getpid() ? opendir("/proc") : NULL;
 }
 
-bool components_exist(const struct components *self, enum component which, pid_t spared) {
+bool components_exist(const struct components *self, enum component component, pid_t exempt_pid) {
     DIR *proc = open_proc();
     if (proc == NULL)
         return false;
 
     bool found = false;
-    for (struct process_seen seen; !found && process_next(proc, &seen);)
-        found = belongs(self, which, spared, seen);
+    for (struct process_info seen; !found && process_next(proc, &seen);)
+        found = belongs_to_component(self, component, exempt_pid, seen);
     closedir(proc);
     return found;
 }
 
 /* ---- signals ---------------------------------------------------------------------------- */
 
-static bool is_held(const struct held *held, pid_t pid) {
-    for (int i = 0; i < held->count; i++) {
-        if (held->pid[i] == pid)
+static bool is_listed(const struct pid_list *pid_list, pid_t pid) {
+    for (int i = 0; i < pid_list->count; i++) {
+        if (pid_list->pid[i] == pid)
             return true;
     }
     return false;
 }
 
 /* Signals the processes, and forgets them. */
-static void release(struct held *held, int number) {
-    const int count = atomic_exchange(&held->count, 0);
+static void signal_and_clear(struct pid_list *pid_list, int signal_number) {
+    const int count = atomic_exchange(&pid_list->count, 0);
     for (int i = 0; i < count; i++)
-        (void)kill(held->pid[i], number);
+        (void)kill(pid_list->pid[i], signal_number);
 }
 
-int components_pause(struct components *self, enum component which, pid_t spared) {
-    struct held *held = &self->held[which];
+int components_pause(struct components *self, enum component component, pid_t exempt_pid) {
+    struct pid_list *pid_list = &self->paused[component];
     DIR *proc = open_proc();
     if (proc == NULL)
         return -1;
 
     /* A process may have forked just before its signal, so this looks until it finds no more. */
-    for (int before = -1; before != held->count; rewinddir(proc)) {
-        before = held->count;
-        for (struct process_seen seen; held->count < HELD_MAX && process_next(proc, &seen);) {
-            if (is_held(held, seen.pid) || !belongs(self, which, spared, seen))
+    for (int before = -1; before != pid_list->count; rewinddir(proc)) {
+        before = pid_list->count;
+        for (struct process_info seen; pid_list->count < PIDS_MAX && process_next(proc, &seen);) {
+            if (is_listed(pid_list, seen.pid) ||
+                !belongs_to_component(self, component, exempt_pid, seen))
                 continue;
 
-            held->pid[held->count] = seen.pid;
-            held->count++;
+            pid_list->pid[pid_list->count] = seen.pid;
+            pid_list->count++;
             (void)kill(seen.pid, SIGSTOP);
         }
     }
 
     closedir(proc);
-    return held->count;
+    return pid_list->count;
 }
 
-int components_kill(struct components *self, enum component which, pid_t spared) {
+int components_kill(struct components *self, enum component component, pid_t exempt_pid) {
     /* All are stopped before the first dies, or the others might react to that. */
-    const int count = components_pause(self, which, spared);
-    struct held *held = &self->held[which];
-    release(held, SIGKILL);
+    const int count = components_pause(self, component, exempt_pid);
+    struct pid_list *pid_list = &self->paused[component];
+    signal_and_clear(pid_list, SIGKILL);
 
-    const int64_t until_ns = sys_real_ns() + DYING_NS;
+    const int64_t until_ns = sys_real_ns() + KILL_WAIT_NS;
     for (int i = 0; i < count; i++) {
-        while (is_alive(held->pid[i]) && sys_real_ns() < until_ns)
+        while (is_alive(pid_list->pid[i]) && sys_real_ns() < until_ns)
             (void)sys_poll(NULL, 0, NS_PER_MS);
     }
 
     return count;
 }
 
-int components_stop(struct components *self, enum component which, pid_t spared, int number) {
-    const int count = components_pause(self, which, spared);
-    struct held *held = &self->held[which], *leaving = &self->leaving[which];
-    leaving->count = 0;
+int components_stop(struct components *self, enum component component, pid_t exempt_pid,
+                    int signal_number) {
+    const int count = components_pause(self, component, exempt_pid);
+    struct pid_list *pid_list = &self->paused[component], *stopping = &self->stopping[component];
+    stopping->count = 0;
 
     for (int i = 0; i < count; i++) {
-        struct process_seen seen;
-        leaving->pid[leaving->count++] = held->pid[i];
-        if (process_inspect(held->pid[i], &seen) && !is_held(held, seen.parent))
-            (void)kill(seen.pid, number);
+        struct process_info seen;
+        stopping->pid[stopping->count++] = pid_list->pid[i];
+        if (process_inspect(pid_list->pid[i], &seen) && !is_listed(pid_list, seen.parent))
+            (void)kill(seen.pid, signal_number);
     }
 
-    release(held, SIGCONT);
+    signal_and_clear(pid_list, SIGCONT);
     return count;
 }
 
-static bool is_any_alive(const struct held *held) {
-    for (int i = 0; i < held->count; i++) {
-        if (is_alive(held->pid[i]))
+static bool is_any_alive(const struct pid_list *pid_list) {
+    for (int i = 0; i < pid_list->count; i++) {
+        if (is_alive(pid_list->pid[i]))
             return true;
     }
     return false;
 }
 
-bool components_are_leaving(const struct components *self, enum component which) {
-    return is_any_alive(&self->leaving[which]);
+bool components_are_stopping(const struct components *self, enum component component) {
+    return is_any_alive(&self->stopping[component]);
 }
 
-bool components_are_held(const struct components *self, enum component which) {
-    return is_any_alive(&self->held[which]);
+bool components_are_paused(const struct components *self, enum component component) {
+    return is_any_alive(&self->paused[component]);
 }
 
-void components_resume(struct components *self, enum component which) {
-    release(&self->held[which], SIGCONT);
+void components_resume(struct components *self, enum component component) {
+    signal_and_clear(&self->paused[component], SIGCONT);
 }
 
 void components_thaw(const struct components *self) {
-    const struct held *manager = &self->held[COMPONENT_MANAGER];
-    const struct held *server = &self->held[COMPONENT_SERVER];
+    const struct pid_list *manager = &self->paused[COMPONENT_MANAGER];
+    const struct pid_list *server = &self->paused[COMPONENT_SERVER];
     DIR *proc = manager->count + server->count > 0 ? open_proc() : NULL;
     if (proc == NULL) {
         (void)kill(-1, SIGCONT);
         return;
     }
 
-    for (struct process_seen seen; process_next(proc, &seen);) {
-        if (seen.pid != getpid() && !is_held(manager, seen.pid) && !is_held(server, seen.pid))
+    for (struct process_info seen; process_next(proc, &seen);) {
+        if (seen.pid != getpid() && !is_listed(manager, seen.pid) && !is_listed(server, seen.pid))
             (void)kill(seen.pid, SIGCONT);
     }
     closedir(proc);

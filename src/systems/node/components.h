@@ -19,26 +19,27 @@ struct components;
  * with errno if there is no memory; that is never freed. */
 struct components *components_open(const char *manager, const char *server);
 
-/* In these four, the process `spared` and its descendants do not count; it may be 0. */
+/* In these four, the process `exempt_pid` and its descendants do not count; it may be 0. */
 
 /* Sends a component SIGSTOP.  Returns the number of its processes, or -1 if /proc is not the
  * sandbox's own. */
-int components_pause(struct components *self, enum component which, pid_t spared);
+int components_pause(struct components *self, enum component component, pid_t exempt_pid);
 /* Likewise with SIGKILL.  It waits up to a second for them to let go of their ports and files. */
-int components_kill(struct components *self, enum component which, pid_t spared);
+int components_kill(struct components *self, enum component component, pid_t exempt_pid);
 /* Begins a graceful shutdown: those of its processes whose parent is none of them get the signal,
  * and all get SIGCONT.  Returns as components_pause(). */
-int components_stop(struct components *self, enum component which, pid_t spared, int number);
+int components_stop(struct components *self, enum component component, pid_t exempt_pid,
+                    int signal_number);
 /* Has the component a process? */
-bool components_exist(const struct components *self, enum component which, pid_t spared);
+bool components_exist(const struct components *self, enum component component, pid_t exempt_pid);
 
 /* Is any of the processes left that components_stop() has found? */
-bool components_are_leaving(const struct components *self, enum component which);
+bool components_are_stopping(const struct components *self, enum component component);
 
 /* Is any of the processes left that components_pause() has stopped? */
-bool components_are_held(const struct components *self, enum component which);
+bool components_are_paused(const struct components *self, enum component component);
 /* Sends them SIGCONT, and forgets them. */
-void components_resume(struct components *self, enum component which);
+void components_resume(struct components *self, enum component component);
 
 /* For the first process: sends SIGCONT to all others in the sandbox, except those. */
 void components_thaw(const struct components *self);

@@ -21,8 +21,8 @@ struct system_config {
     char verb_command[PROGRAM_COMMAND_BYTES];
     /* All options of the file.  The commands above have only those without a scope. */
     char options[PROGRAM_BYTES];
-    bool is_users[JOB_COUNT]; /* that command is not the file's, and takes no options */
-    bool is_users_file;       /* it is not built in */
+    bool is_user_command[JOB_COUNT]; /* that command is not the file's, and takes no options */
+    bool is_user_adapter;            /* it is not built in */
     bool has_before_start, has_after_start; /* the verbs that run once */
     bool needs_root;                        /* the commands run as user 0 of the sandbox */
     int server_stop_signal;                 /* for `stop-server` */

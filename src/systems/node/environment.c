@@ -65,8 +65,8 @@ static void add_addresses(struct node_set nodes, const char *port, size_t length
 
 /* Adds the variables of a list "NAME=VALUE NAME=VALUE", with {host}, {hosts}, {hosts:PORT} and
  * {shared} filled in.  A backslash quotes the next character. */
-static void add_filled_in(const char *list, struct node_set store, uint8_t entry,
-                          const char *shared, struct text *out) {
+static void add_expanded(const char *list, struct node_set store, uint8_t entry_node,
+                         const char *shared, struct text *out) {
     for (const char *at = list + strspn(list, " "); *at != '\0';) {
         const size_t length = strcspn(at, "} ");
         if (*at == ' ') {
@@ -75,13 +75,13 @@ static void add_filled_in(const char *list, struct node_set store, uint8_t entry
         } else if (at[0] == '\\' && at[1] != '\0') {
             text_add_char(out, at[1]);
             at += 2;
-        } else if (text_starts(at, "{host}")) {
-            add_addresses(set_of(entry), "", 0, out);
+        } else if (text_starts_with(at, "{host}")) {
+            add_addresses(set_of(entry_node), "", 0, out);
             at += length + 1;
-        } else if (text_starts(at, "{hosts") && at[length] == '}') {
+        } else if (text_starts_with(at, "{hosts") && at[length] == '}') {
             add_addresses(store, at + strlen("{hosts"), length - strlen("{hosts"), out);
             at += length + 1;
-        } else if (text_starts(at, "{shared}")) {
+        } else if (text_starts_with(at, "{shared}")) {
             text_add(out, shared);
             at += length + 1;
         } else {
@@ -102,24 +102,26 @@ static void add_patterns(const struct system_setup *setup, struct text *out) {
 }
 
 /* Adds what a copy of a service and the application have in common. */
-static void add_of_copy(const struct trace_header *header, const struct system_config *config,
-                        uint8_t entry, const char *shared, struct text *out) {
+static void add_instance_variables(const struct trace_header *header,
+                                   const struct system_config *config, uint8_t entry_node,
+                                   const char *shared, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     const struct node_set store =
         set_minus(header_system_nodes(header), header->programs.kinds.declared[KIND_PROXY]);
     add_patterns(setup, out);
 
-    environment_add(out, MEMBER_USERS_VARIABLE, MEMBER_USERS_COPY);
+    environment_add(out, MEMBER_USER_JOBS_VARIABLE, MEMBER_USER_INSTANCE);
 
-    environment_add(out, MEMBER_ENTRY_VARIABLE, node_name(entry));
+    environment_add(out, MEMBER_ENTRY_VARIABLE, node_name(entry_node));
     environment_add(out, MEMBER_STORE_PORTS_VARIABLE, config->ports);
     environment_add(out, MEMBER_STORE_NAME_VARIABLE, config->store_name);
-    add_filled_in("STORE_HOST={host} STORE_HOSTS={hosts} ", store, entry, shared, out);
-    add_filled_in(config->variables, store, entry, shared, out);
+    add_expanded("STORE_HOST={host} STORE_HOSTS={hosts} ", store, entry_node, shared, out);
+    add_expanded(config->variables, store, entry_node, shared, out);
 }
 
 /* Adds the variables that are the same in every sandbox. */
-static void add_of_run(const struct trace_header *header, const char *shared, struct text *out) {
+static void add_run_variables(const struct trace_header *header, const char *shared,
+                              struct text *out) {
     const struct system_setup *setup = system_setup(header);
     environment_add(out, "SHARED_DIR", shared);
     environment_add(out, "RINGLEADER_LOGS", setup->log_folder);
@@ -133,10 +135,10 @@ static void add_of_run(const struct trace_header *header, const char *shared, st
     environment_add(out, MEMBER_NODES_VARIABLE, text_temp("%u", header->elect.nodes));
 }
 
-static void add_users_jobs(const struct system_config *config, struct text *out) {
-    text_add(out, MEMBER_USERS_VARIABLE "=");
+static void add_user_jobs(const struct system_config *config, struct text *out) {
+    text_add(out, MEMBER_USER_JOBS_VARIABLE "=");
     for (int i = 0; i < JOB_COUNT; i++) {
-        if (config->is_users[i] || (i == JOB_START && config->is_users_file))
+        if (config->is_user_command[i] || (i == JOB_START && config->is_user_adapter))
             text_addf(out, "%s ", member_job_variables[i]);
     }
 
@@ -144,27 +146,27 @@ static void add_users_jobs(const struct system_config *config, struct text *out)
 }
 
 /* Adds the copies of those configuration files that have no scope, or one with this node. */
-static void add_own_files(const char *arguments, const char *copies, uint8_t node,
-                          struct text *out) {
-    const char *arguments_end = arguments + strlen(arguments),
-               *copies_end = copies + strlen(copies);
-    for (const char *separator = ""; arguments < arguments_end && copies < copies_end;) {
-        const struct node_set scope = config_take_scope(&arguments);
+static void add_node_config_files(const char *arguments, const char *paths, uint8_t node,
+                                  struct text *out) {
+    const char *arguments_end = arguments + strlen(arguments), *paths_end = paths + strlen(paths);
+    for (const char *separator = ""; arguments < arguments_end && paths < paths_end;) {
+        const struct node_set scope = config_parse_scope(&arguments);
         size_t length;
         (void)text_next_line(&arguments, arguments_end, &length);
-        const char *copy = text_next_line(&copies, copies_end, &length);
+        const char *path = text_next_line(&paths, paths_end, &length);
         if (!set_is_empty(scope) && !set_has(scope, node))
             continue;
 
         text_add(out, separator);
-        text_add_n(out, copy, length);
+        text_add_n(out, path, length);
         separator = "\n";
     }
 }
 
 /* Adds the variables for all verbs of a system's file.  None of them must ever be inherited. */
-static void add_of_file(const struct trace_header *header, const struct system_config *config,
-                        uint8_t node, struct text *out) {
+static void add_adapter_variables(const struct trace_header *header,
+                                  const struct system_config *config, uint8_t node,
+                                  struct text *out) {
     const char *arguments = system_setup(header)->config_paths;
     environment_add(out, "PATH", config->path);
     environment_add(out, "FIRST_NODE", node_name(set_first(header_system_nodes(header))));
@@ -173,7 +175,7 @@ static void add_of_file(const struct trace_header *header, const struct system_c
     if (config->assigns_config_files)
         text_add(out, config->config_files);
     else
-        add_own_files(arguments, config->config_files, node, out);
+        add_node_config_files(arguments, config->config_files, node, out);
     text_add_char(out, '\0');
 
     text_add(out, "CONFIG_ARGUMENTS=");
@@ -185,7 +187,7 @@ void environment_of_member(const struct trace_header *header, const struct syste
                            uint8_t node, const char *shared, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     const struct node_set store = header_store(header);
-    const struct node_set group = set_has(store, node) ? store : header_copies(header);
+    const struct node_set group = set_has(store, node) ? store : header_instances(header);
 
     environment_add(out, MEMBER_SELF_VARIABLE, node_name(node));
     add_hosts(out, "NODE", header, set_of(node));
@@ -193,29 +195,29 @@ void environment_of_member(const struct trace_header *header, const struct syste
     add_hosts(out, "NODES", header, group);
     add_hosts(out, "PEERS", header, set_without(group, node));
     environment_add(out, "NUMBER", text_temp("%d", node - set_first(group) + 1));
-    add_of_run(header, shared, out);
+    add_run_variables(header, shared, out);
 
     if (header->subject == &subject_service && !set_has(store, node)) {
         environment_add(out, member_job_variables[JOB_START], header->programs.command);
-        add_of_copy(header, config, set_first(store), shared, out);
+        add_instance_variables(header, config, set_first(store), shared, out);
         return;
     }
 
     if (set_is_empty(store) && programs_print_work(&header->programs))
         add_patterns(setup, out);
 
-    struct text own = text_local(sizeof config->options);
-    scoped_options_add_of_node(config->options, node, &own);
+    struct text node_options = text_local(sizeof config->options);
+    scoped_options_add_for_node(config->options, node, &node_options);
 
     const struct kinds *kinds = &header->programs.kinds;
-    environment_add(out, "KIND", kind_words[kinds_of_node(kinds, node)]);
+    environment_add(out, "KIND", kind_names[kinds_of_node(kinds, node)]);
     add_hosts(out, "MEMBERS", header, set_minus(group, kinds_non_members(kinds)));
-    add_users_jobs(config, out);
-    add_of_file(header, config, node, out);
-    environment_add(out, MEMBER_REACHED_VARIABLE,
+    add_user_jobs(config, out);
+    add_adapter_variables(header, config, node, out);
+    environment_add(out, MEMBER_IS_ENTRY_VARIABLE,
                     setup->has_app || set_has(store, node) ? "yes" : "");
     environment_add(out, MEMBER_ROOT_VARIABLE, config->needs_root ? "yes" : "");
-    add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, own.data);
+    add_command(out, SUPERVISOR_VERB_VARIABLE, config->verb_command, node_options.data);
     environment_add(out, FENCE_SOCKET_VARIABLE, setup->has_fencing ? FENCE_SOCKET_NAME : "");
     environment_add(out, MEMBER_MANAGER_VARIABLE, setup->component[COMPONENT_MANAGER]);
     environment_add(out, MEMBER_SERVER_VARIABLE, setup->component[COMPONENT_SERVER]);
@@ -224,34 +226,34 @@ void environment_of_member(const struct trace_header *header, const struct syste
     for (int i = 0; i < JOB_COUNT; i++) {
         if (has_client || i < JOB_WRITE)
             add_command(out, member_job_variables[i], config->command[i],
-                        config->is_users[i] ? "" : own.data);
+                        config->is_user_command[i] ? "" : node_options.data);
     }
 }
 
-void environment_of_outside(const struct trace_header *header, const struct system_config *config,
-                            const char *shared, struct text *out) {
+void environment_of_external(const struct trace_header *header, const struct system_config *config,
+                             const char *shared, struct text *out) {
     const struct node_set all = set_all(header->elect.nodes);
-    environment_add(out, MEMBER_SELF_VARIABLE, OUTSIDE_NAME);
-    environment_add(out, "NODE", OUTSIDE_NAME);
-    environment_add(out, "IP", sandbox_address(SANDBOX_OUTSIDE).data);
+    environment_add(out, MEMBER_SELF_VARIABLE, EXTERNAL_CLIENT_NAME);
+    environment_add(out, "NODE", EXTERNAL_CLIENT_NAME);
+    environment_add(out, "IP", sandbox_address(SANDBOX_EXTERNAL).data);
     add_hosts(out, "NODES", header, all);
     add_hosts(out, "PEERS", header, all);
     add_hosts(out, "MEMBERS", header, set_minus(all, kinds_non_members(&header->programs.kinds)));
-    add_of_run(header, shared, out);
+    add_run_variables(header, shared, out);
 
-    add_users_jobs(config, out);
-    add_of_file(header, config, set_first(all), out);
+    add_user_jobs(config, out);
+    add_adapter_variables(header, config, set_first(all), out);
     environment_add(out, member_job_variables[JOB_WRITE], config->command[JOB_WRITE]);
     environment_add(out, member_job_variables[JOB_LOOKUP], config->command[JOB_LOOKUP]);
 }
 
 void environment_of_app(const struct trace_header *header, const struct system_config *config,
-                        uint8_t entry, const char *shared, struct text *out) {
+                        uint8_t entry_node, const char *shared, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     environment_add(out, MEMBER_SELF_VARIABLE, APP_NAME);
     environment_add(out, "NODE", APP_NAME);
-    add_of_run(header, shared, out);
-    add_of_copy(header, config, entry, shared, out);
+    add_run_variables(header, shared, out);
+    add_instance_variables(header, config, entry_node, shared, out);
     environment_add(out, MEMBER_REQUEST_VARIABLE, setup->request);
     for (int i = 0; i < setup->app_count; i++)
         environment_add(out, text_temp(MEMBER_APP_VARIABLE "%d", i), setup->app[i]);

@@ -20,8 +20,8 @@ void environment_add(struct text *out, const char *name, const char *value);
 void environment_of_member(const struct trace_header *header, const struct system_config *config,
                            uint8_t node, const char *shared, struct text *out);
 /* The same for the outside client. */
-void environment_of_outside(const struct trace_header *header, const struct system_config *config,
-                            const char *shared, struct text *out);
-/* The same for the application, whose {host} is the node `entry`. */
+void environment_of_external(const struct trace_header *header, const struct system_config *config,
+                             const char *shared, struct text *out);
+/* The same for the application, whose {host} is the node `entry_node`. */
 void environment_of_app(const struct trace_header *header, const struct system_config *config,
-                        uint8_t entry, const char *shared, struct text *out);
+                        uint8_t entry_node, const char *shared, struct text *out);

@@ -17,10 +17,10 @@ bool fence_socket_open(struct fence_socket *self) {
     const socklen_t bytes = offsetof(struct sockaddr_un, sun_path) + sizeof FENCE_SOCKET_NAME;
 
     self->listener = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    self->listens = self->listener >= 0 &&
-                    bind(self->listener, (const struct sockaddr *)&address, bytes) == 0 &&
-                    listen(self->listener, SOMAXCONN) == 0;
-    return self->listens;
+    self->is_listening = self->listener >= 0 &&
+                         bind(self->listener, (const struct sockaddr *)&address, bytes) == 0 &&
+                         listen(self->listener, SOMAXCONN) == 0;
+    return self->is_listening;
 }
 
 /* Returns true once the request is whole: at the end of a line, of the input or of the buffer. */
@@ -39,7 +39,7 @@ static bool read_request(struct fence_caller *caller) {
 
 void fence_socket_serve(struct fence_socket *self) {
     bool may_have_more = true;
-    for (int i = 0; self->listens && i < FENCE_CALLERS_MAX; i++) {
+    for (int i = 0; self->is_listening && i < FENCE_CALLERS_MAX; i++) {
         struct fence_caller *caller = &self->caller[i];
         if (!caller->is_connected && may_have_more) {
             caller->fd = accept4(self->listener, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
@@ -47,17 +47,17 @@ void fence_socket_serve(struct fence_socket *self) {
             may_have_more = caller->is_connected;
         }
 
-        if (caller->is_connected && !caller->has_asked && read_request(caller)) {
-            caller->has_asked = true;
-            inside_report(FENCE_PREFIX, text_temp("%d %s", i, caller->request));
+        if (caller->is_connected && !caller->has_request && read_request(caller)) {
+            caller->has_request = true;
+            sandbox_io_report(FENCE_PREFIX, text_temp("%d %s", i, caller->request));
         }
     }
 }
 
-void fence_socket_answer(struct fence_socket *self, const char *words) {
+void fence_socket_reply(struct fence_socket *self, const char *arguments) {
     char *rest;
-    const unsigned long number = strtoul(words, &rest, 10);
-    if (number >= FENCE_CALLERS_MAX || !self->caller[number].has_asked)
+    const unsigned long number = strtoul(arguments, &rest, 10);
+    if (number >= FENCE_CALLERS_MAX || !self->caller[number].has_request)
         return;
 
     struct fence_caller *caller = &self->caller[number];

@@ -15,7 +15,7 @@
 enum { FENCE_CALLERS_MAX = 16 }; /* in one node; more wait in the kernel */
 
 struct fence_caller {
-    bool is_connected, has_asked;
+    bool is_connected, has_request;
     int fd;
     char request[64];
     size_t length;
@@ -23,7 +23,7 @@ struct fence_caller {
 
 /* It begins as zeroes, and then does nothing. */
 struct fence_socket {
-    bool listens;
+    bool is_listening;
     int listener;
     struct fence_caller caller[FENCE_CALLERS_MAX];
 };
@@ -33,4 +33,4 @@ bool fence_socket_open(struct fence_socket *self);
 /* Reports the requests that have come.  It never waits. */
 void fence_socket_serve(struct fence_socket *self);
 /* Takes "CALLER ANSWER". */
-void fence_socket_answer(struct fence_socket *self, const char *words);
+void fence_socket_reply(struct fence_socket *self, const char *arguments);

@@ -20,38 +20,40 @@
 enum { FENCE_DELAY_MAX_MS = 600000 };
 
 static bool has_caller(const struct fencing *self, const struct fence_request *request) {
-    const struct ring_node *node = &self->host->sim.ring.node[request->by];
-    return node->alive && node->lives == request->life;
+    const struct network_node *node = &self->host->sim.network.node[request->requester];
+    return node->alive && node->incarnations == request->incarnation;
 }
 
-static void reply(struct fencing *self, const struct fence_request *request, const char *answer) {
-    const char *line = text_temp(FENCE_PREFIX "%lu %s", request->caller, answer);
+static void reply(struct fencing *self, const struct fence_request *request, const char *text) {
+    const char *line = text_temp(FENCE_PREFIX "%lu %s", request->caller, text);
     if (has_caller(self, request))
-        (void)process_write_line(&self->host->node[request->by].process, line, strlen(line));
+        (void)process_write_line(&self->host->node[request->requester].process, line, strlen(line));
 }
 
-void fencing_answer(struct fencing *self, const struct fence_request *request) {
-    reply(self, request, self->host->sim.ring.node[request->target].alive ? "on" : "off");
+void fencing_reply(struct fencing *self, const struct fence_request *request) {
+    reply(self, request, self->host->sim.network.node[request->target].alive ? "on" : "off");
 }
 
 /* Reads the words of a request.  The action of `status` is FENCE_ACTION_COUNT. */
-static bool parse_request(const struct host *host, const char *words, struct fence_request *out) {
-    const struct ring *ring = &host->sim.ring;
+static bool parse_request(const struct host *host, const char *arguments,
+                          struct fence_request *out) {
+    const struct network *ring = &host->sim.network;
     struct reader in;
     int64_t delay_ms = 0;
-    reader_init(&in, words, strlen(words), ring->config.nodes);
+    reader_init(&in, arguments, strlen(arguments), ring->config.nodes);
 
     out->action = 0;
-    while (out->action < FENCE_ACTION_COUNT && !reader_word(&in, fence_action_words[out->action]))
+    while (out->action < FENCE_ACTION_COUNT && !reader_word(&in, fence_action_names[out->action]))
         out->action++;
     if (out->action == FENCE_ACTION_COUNT && !reader_word(&in, "status"))
         return false;
 
     char name[NODE_NAME_LENGTH_MAX + 2];
-    out->target = reader_name(&in, name, sizeof name) ? query_node_named(host, name) : NODE_NONE;
+    out->target =
+        reader_file_name(&in, name, sizeof name) ? query_node_named(host, name) : NODE_NONE;
     if (out->target == NODE_NONE)
         return false;
-    if (reader_more(&in) && !reader_int(&in, "a delay", 0, FENCE_DELAY_MAX_MS, &delay_ms))
+    if (reader_has_word(&in) && !reader_int(&in, "a delay", 0, FENCE_DELAY_MAX_MS, &delay_ms))
         return false;
 
     out->is_delayed = delay_ms > 0;
@@ -66,19 +68,20 @@ static void enqueue(struct fencing *self, const struct fence_request *request) {
     self->request[place] = *request;
 }
 
-bool fencing_take_line(struct fencing *self, uint8_t node, const char *line) {
-    if (!text_starts(line, FENCE_PREFIX))
+bool fencing_handle_line(struct fencing *self, uint8_t node, const char *line) {
+    if (!text_starts_with(line, FENCE_PREFIX))
         return false;
 
-    const struct ring *ring = &self->host->sim.ring;
-    struct fence_request request = { .by = node, .life = ring->node[node].lives };
-    char *words;
-    request.caller = strtoul(line + strlen(FENCE_PREFIX), &words, 10);
+    const struct network *ring = &self->host->sim.network;
+    struct fence_request request = { .requester = node,
+                                     .incarnation = ring->node[node].incarnations };
+    char *arguments;
+    request.caller = strtoul(line + strlen(FENCE_PREFIX), &arguments, 10);
 
-    if (!parse_request(self->host, words, &request))
+    if (!parse_request(self->host, arguments, &request))
         reply(self, &request, "error: expected off|on|reboot|status NODE [DELAY_MS]");
     else if (request.action == FENCE_ACTION_COUNT)
-        fencing_answer(self, &request);
+        fencing_reply(self, &request);
     else if (self->count == (int)COUNT_OF(self->request))
         reply(self, &request, "error: too many requests are waiting");
     else
@@ -88,11 +91,11 @@ bool fencing_take_line(struct fencing *self, uint8_t node, const char *line) {
 }
 
 bool fencing_is_due(const struct fencing *self) {
-    return self->count > 0 && self->request[0].due_us <= self->host->sim.ring.now_us;
+    return self->count > 0 && self->request[0].due_us <= self->host->sim.network.now_us;
 }
 
 bool fencing_begin(struct fencing *self, struct fence_request *out) {
-    struct ring *ring = &self->host->sim.ring;
+    struct network *ring = &self->host->sim.network;
     while (fencing_is_due(self)) {
         *out = self->request[0];
         self->count--;
@@ -102,9 +105,9 @@ bool fencing_begin(struct fencing *self, struct fence_request *out) {
 
         struct event event;
         system_event_make(&event, ring->now_us, SYSTEM_EVENT_FENCE, out->target);
-        system_event(&event)->fenced_by = out->by;
+        system_event(&event)->fenced_by = out->requester;
         system_event(&event)->fence_action = (uint8_t)out->action;
-        ring_emit(ring, &event);
+        network_emit(ring, &event);
         return true;
     }
 

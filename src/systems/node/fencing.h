@@ -15,10 +15,10 @@
 
 struct fence_request {
     enum fence_action action;
-    uint8_t by, target;
-    unsigned long caller; /* in the node `by` */
-    uint64_t life;        /* of that node; a later one gets no answer */
-    bool is_delayed;      /* the device has it, and acts even if `by` has gone down since */
+    uint8_t requester, target;
+    unsigned long caller; /* in the node `requester` */
+    uint64_t incarnation; /* of that node; a later one gets no answer */
+    bool is_delayed;      /* the device has it, and acts even if `requester` has gone down since */
     int64_t due_us;
 };
 
@@ -29,10 +29,10 @@ struct fencing {
 };
 
 /* Takes a line from a member.  Returns false if it is about something else. */
-bool fencing_take_line(struct fencing *self, uint8_t node, const char *line);
+bool fencing_handle_line(struct fencing *self, uint8_t node, const char *line);
 /* Is a request due? */
 bool fencing_is_due(const struct fencing *self);
 /* Takes the next request that is due, and emits its event.  Returns false if there is none. */
 bool fencing_begin(struct fencing *self, struct fence_request *out);
 /* Tells the caller whether the target has power now. */
-void fencing_answer(struct fencing *self, const struct fence_request *request);
+void fencing_reply(struct fencing *self, const struct fence_request *request);

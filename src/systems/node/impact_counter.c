@@ -16,10 +16,10 @@ void impact_counter_add(struct impact_counter *self, uint8_t node, enum impact i
                         uint64_t count) {
     struct impact_tally *tally = &self->tally[node][impact];
     tally->count = count < UINT32_MAX - tally->count ? tally->count + (uint32_t)count : UINT32_MAX;
-    self->has_news |= count > 0;
+    self->has_pending |= count > 0;
 }
 
-bool impact_counter_take_line(struct impact_counter *self, uint8_t node, const char *line) {
+bool impact_counter_handle_line(struct impact_counter *self, uint8_t node, const char *line) {
     char name[24], digits[24];
     uint64_t count;
     if (sscanf(line, "impact %23s %23s", name, digits) != 2 ||
@@ -30,12 +30,12 @@ bool impact_counter_take_line(struct impact_counter *self, uint8_t node, const c
     return true;
 }
 
-bool impact_counter_emit(struct impact_counter *self, struct ring *ring) {
-    bool some_wait = false;
-    for (int i = 0; self->has_news && i < ring->config.nodes * IMPACT_COUNT; i++) {
+bool impact_counter_emit(struct impact_counter *self, struct network *ring) {
+    bool any_pending = false;
+    for (int i = 0; self->has_pending && i < ring->config.nodes * IMPACT_COUNT; i++) {
         const uint8_t node = (uint8_t)(i / IMPACT_COUNT), impact = (uint8_t)(i % IMPACT_COUNT);
         struct impact_tally *tally = &self->tally[node][impact];
-        some_wait |= tally->count > 0;
+        any_pending |= tally->count > 0;
         if (tally->count == 0 || ring->now_us < tally->due_us)
             continue;
 
@@ -43,12 +43,12 @@ bool impact_counter_emit(struct impact_counter *self, struct ring *ring) {
         system_event_make(&event, ring->now_us, SYSTEM_EVENT_IMPACT, node);
         system_event(&event)->impact = impact;
         system_event(&event)->impact_count = tally->count;
-        ring_emit(ring, &event);
+        network_emit(ring, &event);
 
         *tally = (struct impact_tally){ .due_us = ring->now_us + US_PER_S };
         return true;
     }
 
-    self->has_news = some_wait;
+    self->has_pending = any_pending;
     return false;
 }

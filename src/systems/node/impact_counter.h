@@ -11,7 +11,7 @@
 
 /* It begins all zero. */
 struct impact_counter {
-    bool has_news;
+    bool has_pending;
     struct impact_tally {
         uint32_t count; /* that no event has told yet */
         int64_t due_us; /* the earliest time for the next event */
@@ -21,6 +21,6 @@ struct impact_counter {
 void impact_counter_add(struct impact_counter *self, uint8_t node, enum impact impact,
                         uint64_t count);
 /* Takes a member's line "impact NAME COUNT".  Returns false for any other line. */
-bool impact_counter_take_line(struct impact_counter *self, uint8_t node, const char *line);
+bool impact_counter_handle_line(struct impact_counter *self, uint8_t node, const char *line);
 /* Emits one SYSTEM_EVENT_IMPACT.  Returns false if none is due. */
-bool impact_counter_emit(struct impact_counter *self, struct ring *ring);
+bool impact_counter_emit(struct impact_counter *self, struct network *ring);

@@ -18,12 +18,12 @@
 #include "systems/subject/trace/setup.h"
 
 enum {
-    PIECE_BYTES = 32 * 1024, /* of each log are read in one poll; packets wait meanwhile */
-    BACKLOG_BYTES_MAX = 32 * PIECE_BYTES, /* older lines are skipped, since their time is lost */
+    CHUNK_BYTES = 32 * 1024, /* of each log are read in one poll; packets wait meanwhile */
+    BACKLOG_BYTES_MAX = 32 * CHUNK_BYTES, /* older lines are skipped, since their time is lost */
 };
 
 static int64_t now_us(const struct log_follower *self) {
-    return self->files->host->sim.ring.now_us;
+    return self->files->host->sim.network.now_us;
 }
 
 /* ---- events ---- */
@@ -76,12 +76,12 @@ static void add_match(struct log_follower *self, uint8_t node, const struct line
     }
 
     struct event *event = add_event(self, node, match->text);
-    struct system_event *own = system_event(event);
-    own->match_class = (uint8_t)match->class;
-    own->line_key = key;
-    own->min_lines = match->min_count;
-    own->peer = peer;
-    text_copy(event->own_name, sizeof event->own_name, match->rules);
+    struct system_event *fields = system_event(event);
+    fields->match_class = (uint8_t)match->class;
+    fields->line_key = key;
+    fields->min_lines = match->min_count;
+    fields->peer = peer;
+    text_copy(event->custom_name, sizeof event->custom_name, match->rules);
     text_copy(logged_line(event)->problem, sizeof logged_line(event)->problem, match->problem);
 }
 
@@ -106,10 +106,10 @@ static void flush_tails(struct log_follower *self) {
 
 /* ---- reading ---- */
 
-static void take_line(struct log_follower *self, uint8_t id, const char *line, size_t length) {
+static void handle_line(struct log_follower *self, uint8_t id, const char *line, size_t length) {
     struct followed_node *node = &self->node[id];
     struct line_match match;
-    self->no_memory |= !line_matcher_match(self->matcher, line, length, &match);
+    self->out_of_memory |= !line_matcher_match(self->matcher, line, length, &match);
 
     /* The rules are those of a service's store, and not of its copies. */
     if (match.class != MATCH_NONE && set_has(header_system_nodes(&self->files->host->header), id)) {
@@ -122,13 +122,13 @@ static void take_line(struct log_follower *self, uint8_t id, const char *line, s
 }
 
 /* Reads the next piece of a log without its secrets, and returns its length. */
-static size_t read_piece(struct scanned_log *log, char piece[PIECE_BYTES]) {
+static size_t read_chunk(struct scanned_log *log, char chunk[CHUNK_BYTES]) {
     struct stat status;
     if (stat(log->path, &status) != 0 || status.st_size <= log->followed_offset)
         return 0;
 
     if (status.st_size - log->followed_offset > BACKLOG_BYTES_MAX) {
-        log->followed_offset = status.st_size - PIECE_BYTES;
+        log->followed_offset = status.st_size - CHUNK_BYTES;
         log->is_within_line = true;
     }
 
@@ -136,7 +136,7 @@ static size_t read_piece(struct scanned_log *log, char piece[PIECE_BYTES]) {
     if (file < 0)
         return 0;
 
-    const ssize_t length = redact_pread(file, piece, PIECE_BYTES, log->followed_offset);
+    const ssize_t length = redact_pread(file, chunk, CHUNK_BYTES, log->followed_offset);
     close(file);
     return length > 0 ? (size_t)length : 0;
 }
@@ -144,21 +144,21 @@ static size_t read_piece(struct scanned_log *log, char piece[PIECE_BYTES]) {
 /* Takes the complete lines of the next piece.  Of a line that fills a piece, the rest is skipped:
  * it might begin in the middle of a password. */
 static void follow(struct log_follower *self, uint8_t node, struct scanned_log *log) {
-    char piece[PIECE_BYTES];
-    const char *at = piece, *end = piece + read_piece(log, piece);
+    char chunk[CHUNK_BYTES];
+    const char *at = chunk, *end = chunk + read_chunk(log, chunk);
 
     while (at < end && self->pending_count < LOG_PENDING_MAX) {
         const char *newline = memchr(at, '\n', (size_t)(end - at));
-        if (newline == NULL && end - at < PIECE_BYTES)
+        if (newline == NULL && end - at < CHUNK_BYTES)
             break;
 
         if (!log->is_within_line)
-            take_line(self, node, at, (size_t)((newline != NULL ? newline : end) - at));
+            handle_line(self, node, at, (size_t)((newline != NULL ? newline : end) - at));
         log->is_within_line = newline == NULL;
         at = newline != NULL ? newline + 1 : end;
     }
 
-    log->followed_offset += at - piece;
+    log->followed_offset += at - chunk;
 }
 
 /* ---- the interface ---- */
@@ -198,7 +198,7 @@ bool log_follower_emit(struct log_follower *self) {
 
     struct event *event = &self->pending[self->pending_next++];
     event->t_us = now_us(self);
-    ring_emit(&self->files->host->sim.ring, event);
+    network_emit(&self->files->host->sim.network, event);
     return true;
 }
 

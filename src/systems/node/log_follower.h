@@ -21,7 +21,7 @@ enum { LOG_TAIL_LINES = 4, LOG_PENDING_MAX = 64 };
 struct log_follower {
     struct log_scanner *files; /* borrowed */
     struct line_matcher *matcher;
-    bool no_memory;
+    bool out_of_memory;
     uint8_t first_node; /* of the next poll, so that a flood from one cannot starve the others */
     int64_t flush_us;   /* when the last lines are reported next */
 

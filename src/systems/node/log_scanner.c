@@ -26,7 +26,7 @@
 #include "systems/subject/trace/setup.h"
 
 enum {
-    PIECE_BYTES = 32 * 1024, /* read at once; packets wait meanwhile */
+    CHUNK_BYTES = 32 * 1024, /* read at once; packets wait meanwhile */
     CONTEXT_BYTES = 60,      /* of a line are quoted before the text */
 };
 
@@ -51,7 +51,7 @@ void log_scanner_find_files(struct log_scanner *self) {
             continue;
 
         struct text output = text_local(LOG_PATH_BYTES);
-        process_log(&self->host->node[node].process, &output);
+        process_log_path(&self->host->node[node].process, &output);
         add_log(&self->node[node], output.data);
     }
 
@@ -62,8 +62,8 @@ void log_scanner_find_files(struct log_scanner *self) {
 
     for (const struct dirent *entry; (entry = readdir(entries)) != NULL;) {
         for (uint8_t node = 0; node < header->elect.nodes; node++) {
-            if (fnmatch(text_temp("%s.*.log", header_name(header, node).data), entry->d_name, 0) !=
-                0)
+            if (fnmatch(text_temp("%s.*.log", header_node_name(header, node).data), entry->d_name,
+                        0) != 0)
                 continue;
 
             char path[LOG_PATH_BYTES];
@@ -76,7 +76,7 @@ void log_scanner_find_files(struct log_scanner *self) {
 }
 
 /* Notes how long all logs are now. */
-static void mark(struct log_scanner *self, bool is_start) {
+static void record_offsets(struct log_scanner *self, bool is_start) {
     self->may_resume = false;
     log_scanner_find_files(self);
     for (uint8_t node = 0; node < self->host->header.elect.nodes; node++) {
@@ -91,7 +91,7 @@ static void mark(struct log_scanner *self, bool is_start) {
 }
 
 void log_scanner_start(struct log_scanner *self) {
-    mark(self, true);
+    record_offsets(self, true);
 }
 
 void log_scanner_trimmed(struct log_scanner *self, uint8_t node) {
@@ -108,20 +108,21 @@ void log_scanner_trimmed(struct log_scanner *self, uint8_t node) {
 
 /* A search that repeats the last one goes on behind the line which that has found. */
 static void begin_search(struct log_scanner *self, const struct command *search) {
-    const struct system_command *own = system_command(search);
-    const bool is_onward = own->search_span == SEARCH_ONWARD;
-    const bool resumes = self->may_resume && is_onward &&
-                         text_equal(own->sought, system_command(&self->search)->sought);
+    const struct system_command *fields = system_command(search);
+    const bool is_onward = fields->search_span == SEARCH_ONWARD;
+    const bool resumes =
+        self->may_resume && is_onward &&
+        text_equal(fields->search_text, system_command(&self->search)->search_text);
     self->search = *search;
     self->is_searching = true;
     self->may_resume = is_onward;
-    self->look_us = 0;
+    self->next_scan_us = 0;
 
     for (uint8_t node = 0; node < NODES_MAX && !resumes; node++) {
         for (int i = 0; i < self->node[node].count; i++) {
             struct scanned_log *log = &self->node[node].log[i];
             log->next_offset =
-                own->search_span == SEARCH_SO_FAR ? log->start_offset : log->command_offset;
+                fields->search_span == SEARCH_SO_FAR ? log->start_offset : log->command_offset;
         }
     }
 }
@@ -130,15 +131,15 @@ void log_scanner_command(struct log_scanner *self, const struct command *command
     if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)
         begin_search(self, command);
     else if (command_disturbs(command))
-        mark(self, false);
+        record_offsets(self, false);
 }
 
 /* Adds the line of piece[0, length) in which `match` lies.  Returns the offset of its end. */
-static size_t quote_line(const char *piece, size_t length, const char *match, struct text *out) {
+static size_t quote_line(const char *chunk, size_t length, const char *match, struct text *out) {
     const char *begin = match, *end = match;
-    while (begin > piece && begin[-1] != '\n')
+    while (begin > chunk && begin[-1] != '\n')
         begin--;
-    while (end < piece + length && *end != '\n')
+    while (end < chunk + length && *end != '\n')
         end++;
 
     if (match - begin > CONTEXT_BYTES) {
@@ -149,36 +150,36 @@ static size_t quote_line(const char *piece, size_t length, const char *match, st
     }
 
     text_add_n(out, begin, (size_t)(end - begin));
-    return (size_t)(end - piece);
+    return (size_t)(end - chunk);
 }
 
-/* Searches the next piece of a log.  Returns SEARCH_OPEN if there is more to be read. */
-static enum search_result scan(struct scanned_log *log, const char *sought, struct text *line) {
-    char piece[PIECE_BYTES];
+/* Searches the next piece of a log.  Returns SEARCH_PENDING if there is more to be read. */
+static enum search_result scan(struct scanned_log *log, const char *needle, struct text *line) {
+    char chunk[CHUNK_BYTES];
     const int file = open(log->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     if (file < 0)
         return SEARCH_INCOMPLETE;
 
-    const ssize_t length = pread(file, piece, sizeof piece, log->next_offset);
-    const char *match = length > 0 ? memmem(piece, (size_t)length, sought, strlen(sought)) : NULL;
+    const ssize_t length = pread(file, chunk, sizeof chunk, log->next_offset);
+    const char *match = length > 0 ? memmem(chunk, (size_t)length, needle, strlen(needle)) : NULL;
 
     /* The text is sought in the log as it is, but its line is quoted without secrets. */
     const bool is_read = match != NULL
-                             ? redact_pread(file, piece, (size_t)length, log->next_offset) == length
+                             ? redact_pread(file, chunk, (size_t)length, log->next_offset) == length
                              : length >= 0;
     close(file);
     if (!is_read)
         return SEARCH_INCOMPLETE;
 
     if (match != NULL) {
-        log->next_offset += (int64_t)quote_line(piece, (size_t)length, match, line);
+        log->next_offset += (int64_t)quote_line(chunk, (size_t)length, match, line);
         return SEARCH_FOUND;
     }
 
     /* The end is read again, because the text may begin in it. */
-    if (length > SOUGHT_BYTES + CONTEXT_BYTES)
-        log->next_offset += length - (SOUGHT_BYTES + CONTEXT_BYTES);
-    return length == PIECE_BYTES ? SEARCH_OPEN : SEARCH_ABSENT;
+    if (length > SEARCH_TEXT_BYTES + CONTEXT_BYTES)
+        log->next_offset += length - (SEARCH_TEXT_BYTES + CONTEXT_BYTES);
+    return length == CHUNK_BYTES ? SEARCH_PENDING : SEARCH_ABSENT;
 }
 
 /* The same for all logs of a node. */
@@ -188,60 +189,60 @@ static enum search_result scan_node(struct log_scanner *self, uint8_t node, stru
 
     for (int i = 0; i < logs->count; i++) {
         const enum search_result result =
-            scan(&logs->log[i], system_command(&self->search)->sought, line);
+            scan(&logs->log[i], system_command(&self->search)->search_text, line);
         if (result == SEARCH_FOUND)
             return result;
 
-        has_more |= result == SEARCH_OPEN;
+        has_more |= result == SEARCH_PENDING;
         logs->has_gap |= result == SEARCH_INCOMPLETE;
     }
 
     if (has_more)
-        return SEARCH_OPEN;
+        return SEARCH_PENDING;
     return logs->has_gap ? SEARCH_INCOMPLETE : SEARCH_ABSENT;
 }
 
-static void answer(struct log_scanner *self, enum search_result result, uint8_t node,
-                   const char *line) {
-    struct ring *ring = &self->host->sim.ring;
+static void emit_result(struct log_scanner *self, enum search_result result, uint8_t node,
+                        const char *line) {
+    struct network *ring = &self->host->sim.network;
     struct event event;
     system_event_make(&event, ring->now_us, SYSTEM_EVENT_SEARCHED, node);
     system_event(&event)->search_result = (uint8_t)result;
-    text_copy(event.own_text, sizeof event.own_text, line);
-    secrets_hide(event.own_text);
-    ring_emit(ring, &event);
+    text_copy(event.custom_text, sizeof event.custom_text, line);
+    secrets_redact(event.custom_text);
+    network_emit(ring, &event);
     self->is_searching = false;
 }
 
-static void look(struct log_scanner *self, int64_t now_us) {
+static void scan_all_nodes(struct log_scanner *self, int64_t now_us) {
     uint8_t with_gap = NODE_NONE;
     bool has_more = false;
     log_scanner_find_files(self);
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(self->search.who, node))
+        if (!set_has(self->search.nodes, node))
             continue;
 
         struct text line = text_local(EVENT_TEXT_BYTES);
         const enum search_result result = scan_node(self, node, &line);
         if (result == SEARCH_FOUND) {
-            answer(self, result, node, line.data);
+            emit_result(self, result, node, line.data);
             return;
         }
 
-        has_more |= result == SEARCH_OPEN;
+        has_more |= result == SEARCH_PENDING;
         if (result == SEARCH_INCOMPLETE)
             with_gap = node;
     }
 
-    self->look_us = has_more ? now_us : now_us + LOG_SCANNER_EVERY_US;
+    self->next_scan_us = has_more ? now_us : now_us + LOG_SCANNER_INTERVAL_US;
     if (!has_more && system_command(&self->search)->search_span != SEARCH_ONWARD)
-        answer(self, with_gap == NODE_NONE ? SEARCH_ABSENT : SEARCH_INCOMPLETE, with_gap, "");
+        emit_result(self, with_gap == NODE_NONE ? SEARCH_ABSENT : SEARCH_INCOMPLETE, with_gap, "");
 }
 
-int64_t log_scanner_work(struct log_scanner *self) {
-    const int64_t now_us = self->host->sim.ring.now_us;
-    if (self->is_searching && now_us >= self->look_us)
-        look(self, now_us);
-    return self->is_searching ? self->look_us : TIME_NEVER;
+int64_t log_scanner_poll(struct log_scanner *self) {
+    const int64_t now_us = self->host->sim.network.now_us;
+    if (self->is_searching && now_us >= self->next_scan_us)
+        scan_all_nodes(self, now_us);
+    return self->is_searching ? self->next_scan_us : TIME_NEVER;
 }

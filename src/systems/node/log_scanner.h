@@ -13,7 +13,7 @@
 #include "core/trace/command.h"
 #include "runtime/program/host.h"
 
-#define LOG_SCANNER_EVERY_US (5 * US_PER_MS) /* so soon a fault can follow a line */
+#define LOG_SCANNER_INTERVAL_US (5 * US_PER_MS) /* so soon a fault can follow a line */
 enum { NODE_LOGS_MAX = 8, LOG_PATH_BYTES = 2048 };
 
 /* The offsets are in bytes. */
@@ -30,8 +30,8 @@ struct log_scanner {
     struct host *host; /* borrowed; set this, and the rest to zero */
     struct command search;
     bool is_searching;
-    bool may_resume; /* no command has come since the last search, which was SEARCH_ONWARD */
-    int64_t look_us; /* when the files are read next */
+    bool may_resume;      /* no command has come since the last search, which was SEARCH_ONWARD */
+    int64_t next_scan_us; /* when the files are read next */
     struct node_logs {
         int count;
         struct scanned_log log[NODE_LOGS_MAX];
@@ -49,4 +49,4 @@ void log_scanner_command(struct log_scanner *self, const struct command *command
 void log_scanner_trimmed(struct log_scanner *self, uint8_t node);
 /* Goes on with the search if that is due, and emits at most one event.  Returns the cluster time at
  * which to call it again, or TIME_NEVER. */
-int64_t log_scanner_work(struct log_scanner *self);
+int64_t log_scanner_poll(struct log_scanner *self);

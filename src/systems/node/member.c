@@ -80,23 +80,23 @@ const char *const member_pattern_variables[] = { "RINGLEADER_WORKS", "RINGLEADER
 #include <sys/ioctl.h>
 
 #define TICK_US (50 * US_PER_MS)
-#define RESTART_US (200 * US_PER_MS) /* of a state command or a client that has ended */
-#define UNKNOWN_US (3 * US_PER_S)    /* of silence: the state is `unknown` */
-#define STUCK_US (15 * US_PER_S)     /* a silent state command is then killed */
+#define RESTART_US (200 * US_PER_MS)       /* of a state command or a client that has ended */
+#define STATE_EXPIRY_US (3 * US_PER_S)     /* of silence: the state is `unknown` */
+#define SILENCE_TIMEOUT_US (15 * US_PER_S) /* a silent state command is then killed */
 
 static const char process_name[] = "ringleader-node";
 
 struct job {
-    char *command; /* NULL: none */
-    pid_t pid;     /* and its group; 0: it does not run */
-    bool exited;   /* with `status`; its output may still be unread */
+    char *command;   /* NULL: none */
+    pid_t pid;       /* and its group; 0: it does not run */
+    bool has_exited; /* with `status`; its output may still be unread */
     int status;
-    bool is_silent;               /* a client owes an answer for too long, and ringleader knows */
-    bool has_output;              /* since it was started */
-    int64_t since_us;             /* it was started, got a request, wrote a line or ended */
-    struct process io;            /* only its pipes and their buffers */
-    struct process errors;        /* see keeps_errors(): its stderr, which we copy to the log */
-    struct last_words last_words; /* of that, since its last answer */
+    bool is_silent;        /* a client owes an answer for too long, and ringleader knows */
+    bool has_output;       /* since it was started */
+    int64_t since_us;      /* it was started, got a request, wrote a line or ended */
+    struct process io;     /* only its pipes and their buffers */
+    struct process errors; /* see captures_stderr(): its stderr, which we copy to the log */
+    struct stderr_tail stderr_tail; /* of that, since its last answer */
 };
 
 struct member_process {
@@ -106,24 +106,24 @@ struct member_process {
     struct member_clock clock;
     struct fence_socket fencing;
     int64_t now_us;
-    int64_t unknown_us;            /* when the last state is too old */
-    char state[200];               /* the newest, until it is passed on … */
-    int64_t state_us;              /* … which is not before this */
-    bool frozen, stopping, writes; /* writes: an answer is owed */
-    bool looks_up;                 /* the answer to a lookup is owed */
-    bool has_supervisor;           /* it stands in for the service (supervisor.h) */
+    int64_t state_expires_us;                      /* when the last state is too old */
+    char state[200];                               /* the newest, until it is passed on … */
+    int64_t next_state_report_us;                  /* … which is not before this */
+    bool is_frozen, is_stopping, is_write_pending; /* writes: an answer is owed */
+    bool is_lookup_pending;                        /* the answer to a lookup is owed */
+    bool has_supervisor;                           /* it stands in for the service (supervisor.h) */
     struct supervisor_commands supervised;
     bool unlocks_folder[JOB_COUNT]; /* it may write in the current folder, unlike the rest */
 
     bool reads_output; /* of JOB_START, through `output` */
 
     /* Only for a copy of a service. */
-    bool is_copy, is_app;
+    bool is_instance, is_app;
     int64_t begin_us; /* when its service is to be started; TIME_NEVER */
-    struct copy_output output;
-    struct unanswered unanswered;
+    struct instance_output output;
+    struct blocked_socket blocked_socket;
 
-    /* Only for the application, which has `unanswered`, too. */
+    /* Only for the application, which has `blocked_socket`, too. */
     struct app_processes app;
     struct requests requests;
     struct intermediary intermediary;
@@ -131,7 +131,7 @@ struct member_process {
 
 /* What is watched: each job, where the service stands for its disk's listener, then our stdin, and
  * then the output of a copy. */
-enum { WATCH_STDIN = JOB_COUNT, WATCH_OUTPUT, WATCH_COUNT = WATCH_OUTPUT + COPY_STREAMS };
+enum { WATCH_STDIN = JOB_COUNT, WATCH_OUTPUT, WATCH_COUNT = WATCH_OUTPUT + INSTANCE_STREAMS };
 
 /* Waits for a child to end, and returns its status as a shell reports it. */
 static int wait_for(pid_t pid) {
@@ -142,50 +142,50 @@ static int wait_for(pid_t pid) {
 }
 
 /* Writes `word` and the beginning of a line that a job should not have printed. */
-static void put_stray_line(int fd, const char *word, const char *line) {
+static void put_stray_line(int fd, const char *prefix, const char *line) {
     struct text shown = text_local(200);
     redact_add(&shown, line, strlen(line));
-    inside_put_line(fd, word, shown.data);
+    sandbox_io_write_line(fd, prefix, shown.data);
 }
 
 /* ---- jobs ------------------------------------------------------------------------------- */
 
 /* Does this job run all the time, and answer the numbers that it gets? */
-static bool is_client(enum member_job which) {
-    return which == JOB_WRITE || which == JOB_LOOKUP;
+static bool is_client(enum member_job kind) {
+    return kind == JOB_WRITE || kind == JOB_LOOKUP;
 }
 
 /* Does this job's stderr pass through us, so that we can tell why it fails? */
-static bool keeps_errors(enum member_job which) {
-    return is_client(which) || which == JOB_STATE || which == JOB_REPLICA;
+static bool captures_stderr(enum member_job kind) {
+    return is_client(kind) || kind == JOB_STATE || kind == JOB_REPLICA;
 }
 
 /* Does this job run only on request, and fetch all numbers? */
-static bool is_read(enum member_job which) {
-    return which == JOB_READ || which == JOB_REPLICA;
+static bool is_read(enum member_job kind) {
+    return kind == JOB_READ || kind == JOB_REPLICA;
 }
 
 /* Starts a job in a shell, in a group of its own, with pipes for its stdin and stdout.  Only
  * the stdin of those that get numbers stays open.  If that fails, the member exits. */
-static void start_job(struct member_process *self, enum member_job which) {
-    struct job *job = &self->job[which];
+static void start_job(struct member_process *self, enum member_job kind) {
+    struct job *job = &self->job[kind];
     int in[2], out[2], errors[2] = { -1, STDERR_FILENO };
     /* The service gets a socket in place of a pipe, because only that can carry a descriptor. */
-    const int made = which == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
-                                        : pipe2(in, O_CLOEXEC);
+    const int made = kind == JOB_START ? socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, in)
+                                       : pipe2(in, O_CLOEXEC);
     const bool has_pipes = made == 0 && pipe2(out, O_CLOEXEC) == 0 &&
-                           (!keeps_errors(which) || pipe2(errors, O_CLOEXEC) == 0);
+                           (!captures_stderr(kind) || pipe2(errors, O_CLOEXEC) == 0);
     const pid_t pid = has_pipes ? fork() : -1;
     if (pid < 0)
-        inside_fail("cannot start a process: ", strerror(errno));
+        sandbox_io_fail("cannot start a process: ", strerror(errno));
 
     if (pid == 0) {
         (void)setsid();
-        if (self->unlocks_folder[which])
+        if (self->unlocks_folder[kind])
             mounts_unlock_current_folder_privately();
 
         /* The service sends us its disk's listener, and all its output is its log. */
-        if (which == JOB_START) {
+        if (kind == JOB_START) {
             (void)sandbox_send_fd(in[0], disk_intercept());
             if (self->has_supervisor && dup2(in[0], STDIN_FILENO) >= 0)
                 supervisor_main(self->supervised);
@@ -194,39 +194,39 @@ static void start_job(struct member_process *self, enum member_job which) {
             errors[1] = self->reads_output ? self->output.service_fd[1] : STDERR_FILENO;
         }
 
-        inside_run_shell(job->command, NULL, in[0], out[1], errors[1]);
+        sandbox_io_exec_shell(job->command, NULL, in[0], out[1], errors[1]);
     }
 
     close(in[0]);
     close(out[1]);
-    if (which == JOB_START)
+    if (kind == JOB_START)
         self->disk.listener = sandbox_receive_fd(in[1]);
     (void)fcntl(in[1], F_SETFL, O_NONBLOCK);
     (void)fcntl(out[0], F_SETFL, O_NONBLOCK);
     *job = (struct job){ job->command, pid, .since_us = self->now_us,
                          .io = { .in = in[1], .out = out[0] },
                          .errors = { .in = -1, .out = errors[0] } };
-    if (keeps_errors(which)) {
+    if (captures_stderr(kind)) {
         close(errors[1]);
         (void)fcntl(errors[0], F_SETFL, O_NONBLOCK);
     }
 
-    if (is_client(which) || (which == JOB_START && self->has_supervisor))
+    if (is_client(kind) || (kind == JOB_START && self->has_supervisor))
         return;
 
     close(in[1]);
     job->io.in = -1;
 }
 
-static void copy_error(struct job *job, const char *line, size_t length) {
+static void log_error_line(struct job *job, const char *line, size_t length) {
     struct text whole = text_local(16384);
     text_add_n(&whole, line, length);
     whole.data[whole.length] = '\n';
     (void)!write(STDERR_FILENO, whole.data, whole.length + 1);
 
-    struct text hidden = text_in(whole.data, whole.bytes);
-    redact_add(&hidden, line, length);
-    last_words_take(&job->last_words, hidden.data, hidden.length);
+    struct text redacted = text_init(whole.data, whole.capacity);
+    redact_add(&redacted, line, length);
+    stderr_tail_add(&job->stderr_tail, redacted.data, redacted.length);
 }
 
 struct job_error {
@@ -235,51 +235,51 @@ struct job_error {
 
 static struct job_error last_error(const struct job *job) {
     struct job_error error;
-    struct text text = text_in(error.text, sizeof error.text);
-    last_words_describe(&job->last_words, &text);
+    struct text text = text_init(error.text, sizeof error.text);
+    stderr_tail_describe(&job->stderr_tail, &text);
     return error;
 }
 
 /* Copies what a job has printed to stderr into the log, and keeps its last words. */
-static void copy_errors(struct job *job) {
-    enum { LINES_AT_ONCE = 1024 };
+static void drain_stderr(struct job *job) {
+    enum { LINE_BATCH_MAX = 1024 };
     const char *line;
     size_t length;
-    for (int i = 0; i < LINES_AT_ONCE; i++) {
+    for (int i = 0; i < LINE_BATCH_MAX; i++) {
         if (process_read_line(&job->errors, &line, &length) != PROCESS_LINE)
             return;
-        copy_error(job, line, length);
+        log_error_line(job, line, length);
     }
 }
 
 /* Does the same for a job that has ended, whose last line needs no newline. */
-static void copy_last_errors(struct job *job) {
+static void drain_final_stderr(struct job *job) {
     const struct buffer *rest = &job->errors.output;
-    copy_errors(job);
+    drain_stderr(job);
     if (buffer_bytes(rest) > 0)
-        copy_error(job, rest->data + rest->begin, buffer_bytes(rest));
+        log_error_line(job, rest->data + rest->begin, buffer_bytes(rest));
 }
 
 /* Tells ringleader how a job has failed, and what it has printed about that.  The line begins with
  * `word`. */
-static void complain(const char *word, struct job *client, const char *how) {
-    char words[300];
-    copy_errors(client);
-    snprintf(words, sizeof words, "%.50s%s%.200s", how,
+static void report_failure(const char *prefix, struct job *client, const char *description) {
+    char message[300];
+    drain_stderr(client);
+    snprintf(message, sizeof message, "%.50s%s%.200s", description,
              last_error(client).text[0] != '\0' ? ": " : "", last_error(client).text);
-    inside_report(word, words);
+    sandbox_io_report(prefix, message);
 }
 
 /* Passes the answer to a write on to ringleader, if one is owed. */
-static void answer_write(struct member_process *self, const char *answer) {
-    if (self->writes)
-        inside_report("wrote ", answer);
-    self->writes = false;
+static void report_write_result(struct member_process *self, const char *result) {
+    if (self->is_write_pending)
+        sandbox_io_report("wrote ", result);
+    self->is_write_pending = false;
 }
 
 /* Passes the answer to a lookup on, if one is owed.  Another line only goes to the log, or the real
  * answer would count for the next number. */
-static void answer_lookup(struct member_process *self, const char *line) {
+static void report_lookup_result(struct member_process *self, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
     if (!text_equal(word, "found") && !text_equal(word, "missing") &&
@@ -289,75 +289,75 @@ static void answer_lookup(struct member_process *self, const char *line) {
         return;
     }
 
-    if (self->looks_up)
-        inside_report("looked-up ", line);
-    self->looks_up = false;
+    if (self->is_lookup_pending)
+        sandbox_io_report("looked-up ", line);
+    self->is_lookup_pending = false;
 }
 
 /* Hands a number to the job that looks it up. */
 static void begin_lookup(struct member_process *self, const char *number) {
     struct job *job = &self->job[JOB_LOOKUP];
-    self->looks_up = true;
+    self->is_lookup_pending = true;
     if (job->pid == 0) {
-        answer_lookup(self, "unknown");
+        report_lookup_result(self, "unknown");
         return;
     }
 
     job->since_us = self->now_us;
-    inside_put_line(job->io.in, "", number);
+    sandbox_io_write_line(job->io.in, "", number);
 }
 
 /* Keeps the newest state until it is passed on, and puts off the time when it counts as unknown.
  * An empty line does only the latter. */
 static void set_state(struct member_process *self, const char *state) {
-    if (text_starts(state, ROLE_NAME_EXITED)) { /* it may quote the log */
-        struct text hidden = text_in(self->state, sizeof self->state);
-        redact_add(&hidden, state, strlen(state));
+    if (text_starts_with(state, ROLE_NAME_EXITED)) { /* it may quote the log */
+        struct text redacted = text_init(self->state, sizeof self->state);
+        redact_add(&redacted, state, strlen(state));
     } else if (state[0] != '\0') {
         text_copy(self->state, sizeof self->state, state);
     }
 
-    self->unknown_us = self->now_us + UNKNOWN_US;
+    self->state_expires_us = self->now_us + STATE_EXPIRY_US;
 }
 
 static void report_replica_end(const struct job *job) {
-    if (!job->exited)
-        inside_report("replica-fails ", "timed out");
+    if (!job->has_exited)
+        sandbox_io_report("replica-fails ", "timed out");
     else if (job->status == 0)
-        inside_report("replica-done", "");
+        sandbox_io_report("replica-done", "");
     else if (last_error(job).text[0] != '\0')
-        inside_report("replica-fails ", last_error(job).text);
+        sandbox_io_report("replica-fails ", last_error(job).text);
     else
-        inside_report("replica-fails ", text_temp("exit status %d", job->status));
+        sandbox_io_report("replica-fails ", text_temp("exit status %d", job->status));
 }
 
 /* Kills what is left of a job, and tells ringleader what its end means: an unknown state, a
  * write whose fate is unknown, or the end of a read. */
-static void end_job(struct member_process *self, enum member_job which) {
-    struct job *job = &self->job[which];
+static void end_job(struct member_process *self, enum member_job kind) {
+    struct job *job = &self->job[kind];
     if (job->pid == 0)
         return;
 
     (void)kill(-job->pid, SIGKILL);
-    if (keeps_errors(which))
-        copy_last_errors(job);
-    if (is_client(which))
-        inside_report("client-exits ", text_temp("%d %s", job->status, last_error(job).text));
-    if (which == JOB_STATE && !job->has_output && job->exited && job->status != 0)
-        complain("state-fails ", job, text_temp("exits with %d", job->status));
+    if (captures_stderr(kind))
+        drain_final_stderr(job);
+    if (is_client(kind))
+        sandbox_io_report("client-exits ", text_temp("%d %s", job->status, last_error(job).text));
+    if (kind == JOB_STATE && !job->has_output && job->has_exited && job->status != 0)
+        report_failure("state-fails ", job, text_temp("exits with %d", job->status));
 
     /* A state command may print once and exit; only one that has printed nothing has failed. */
-    if (which == JOB_STATE && !job->has_output)
+    if (kind == JOB_STATE && !job->has_output)
         set_state(self, ROLE_NAME_UNKNOWN);
-    if (which == JOB_WRITE) {
-        complain("complaint ", job, text_temp("exits with %d", job->status));
-        answer_write(self, "unknown");
+    if (kind == JOB_WRITE) {
+        report_failure("complaint ", job, text_temp("exits with %d", job->status));
+        report_write_result(self, "unknown");
     }
-    if (which == JOB_LOOKUP)
-        answer_lookup(self, "unknown");
-    if (which == JOB_READ)
-        inside_report("read ", job->exited && job->status == 0 ? "whole" : "failed");
-    if (which == JOB_REPLICA)
+    if (kind == JOB_LOOKUP)
+        report_lookup_result(self, "unknown");
+    if (kind == JOB_READ)
+        sandbox_io_report("read ", job->has_exited && job->status == 0 ? "whole" : "failed");
+    if (kind == JOB_REPLICA)
         report_replica_end(job);
 
     sys_close(&job->io.in);
@@ -370,12 +370,13 @@ static void end_job(struct member_process *self, enum member_job which) {
 
 /* Handles a line that a job has printed: a state, the answer to a write, or a number that was
  * read. */
-static void on_output(struct member_process *self, enum member_job which, const char *line) {
+static void on_output(struct member_process *self, enum member_job kind, const char *line) {
     char word[10] = "";
     (void)sscanf(line, "%9s", word);
-    const bool answers =
+    const bool is_valid_result =
         text_equal(word, "yes") || text_equal(word, "no") || text_equal(word, "unknown");
-    if (which == JOB_WRITE && !answers) { /* or the real answer would count for the next number */
+    if (kind == JOB_WRITE &&
+        !is_valid_result) { /* or the real answer would count for the next number */
         put_stray_line(STDERR_FILENO,
                        "the client must answer yes, no or unknown, but said: ", line);
         put_stray_line(STDOUT_FILENO, "complaint says neither yes, no nor unknown, but: ", line);
@@ -383,79 +384,80 @@ static void on_output(struct member_process *self, enum member_job which, const 
     }
 
     /* A plain refusal is usual while a cluster starts, and so is no complaint. */
-    if (which == JOB_WRITE) {
-        struct job *client = &self->job[which];
-        copy_errors(client);
+    if (kind == JOB_WRITE) {
+        struct job *client = &self->job[kind];
+        drain_stderr(client);
         if (!text_equal(word, "yes") && last_error(client).text[0] != '\0')
-            complain("complaint ", client, text_temp("says `%s`", word));
-        memset(&client->last_words, 0, sizeof client->last_words);
+            report_failure("complaint ", client, text_temp("says `%s`", word));
+        memset(&client->stderr_tail, 0, sizeof client->stderr_tail);
     }
 
-    self->job[which].has_output = true;
-    self->job[which].is_silent = false;
-    self->job[which].since_us = self->now_us;
-    if (which == JOB_STATE)
+    self->job[kind].has_output = true;
+    self->job[kind].is_silent = false;
+    self->job[kind].since_us = self->now_us;
+    if (kind == JOB_STATE)
         set_state(self, line);
-    if (which == JOB_WRITE)
-        answer_write(self, line);
-    if (which == JOB_READ)
-        inside_report("found ", line);
-    if (which == JOB_REPLICA)
-        inside_report("replica-line ", line);
-    if (which == JOB_LOOKUP)
-        answer_lookup(self, line);
+    if (kind == JOB_WRITE)
+        report_write_result(self, line);
+    if (kind == JOB_READ)
+        sandbox_io_report("found ", line);
+    if (kind == JOB_REPLICA)
+        sandbox_io_report("replica-line ", line);
+    if (kind == JOB_LOOKUP)
+        report_lookup_result(self, line);
 }
 
 /* Tells ringleader, once, of a write that has had no answer for CLIENT_SILENT_US. */
 static void report_silence(struct member_process *self) {
     struct job *client = &self->job[JOB_WRITE];
-    if (!self->writes || client->is_silent || self->now_us <= client->since_us + CLIENT_SILENT_US)
+    if (!self->is_write_pending || client->is_silent ||
+        self->now_us <= client->since_us + CLIENT_SILENT_US)
         return;
 
     client->is_silent = true;
-    complain("complaint ", client, "does not answer");
-    inside_report("client-silent", "");
+    report_failure("complaint ", client, "does not answer");
+    sandbox_io_report("client-silent", "");
 }
 
 /* Looks after a job other than the service: starts it again if it should run, handles its lines,
  * and ends it if it has exited or is stuck.  Returns true if it may have more output now. */
-static bool serve_job(struct member_process *self, enum member_job which) {
-    enum { LINES_AT_ONCE = 256 };
-    struct job *job = &self->job[which];
+static bool serve_job(struct member_process *self, enum member_job kind) {
+    enum { LINE_BATCH_MAX = 256 };
+    struct job *job = &self->job[kind];
     struct text line = text_local(2048), rest = text_local(2048);
     if (job->pid == 0) {
         /* A read runs only on request; the other jobs run all the time, if they have a command. */
-        const bool wanted = !is_read(which) && job->command != NULL;
-        if (wanted && self->now_us >= job->since_us + RESTART_US)
-            start_job(self, which);
+        const bool should_run = !is_read(kind) && job->command != NULL;
+        if (should_run && self->now_us >= job->since_us + RESTART_US)
+            start_job(self, kind);
         return false;
     }
 
-    if (keeps_errors(which))
-        copy_errors(job);
+    if (captures_stderr(kind))
+        drain_stderr(job);
 
-    /* After LINES_AT_ONCE lines, return, so that a talkative job cannot hold up the main loop. */
-    for (int count = 1; inside_next_line(&job->io, &line); count++) {
-        on_output(self, which, line.data);
-        if (count == LINES_AT_ONCE)
+    /* After LINE_BATCH_MAX lines, return, so that a talkative job cannot hold up the main loop. */
+    for (int count = 1; sandbox_io_read_line(&job->io, &line); count++) {
+        on_output(self, kind, line.data);
+        if (count == LINE_BATCH_MAX)
             return true;
     }
 
     /* What remains in the buffer, from `begin` on, is a line without its end. */
-    if (job->exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
+    if (job->has_exited && buffer_bytes(&job->io.output) > 0) { /* the last line needs no newline */
         text_add_n(&rest, job->io.output.data + job->io.output.begin,
                    buffer_bytes(&job->io.output));
-        on_output(self, which, rest.data);
+        on_output(self, kind, rest.data);
     }
 
-    if (which == JOB_WRITE)
+    if (kind == JOB_WRITE)
         report_silence(self);
 
     /* A client that is stuck stays so, as an application would.  A read has all numbers to fetch,
      * and gets longer than a state command. */
-    const int64_t timeout_us = is_read(which) ? 4 * STUCK_US : STUCK_US;
-    if (job->exited || (!is_client(which) && self->now_us > job->since_us + timeout_us))
-        end_job(self, which);
+    const int64_t timeout_us = is_read(kind) ? 4 * SILENCE_TIMEOUT_US : SILENCE_TIMEOUT_US;
+    if (job->has_exited || (!is_client(kind) && self->now_us > job->since_us + timeout_us))
+        end_job(self, kind);
     return false;
 }
 
@@ -470,10 +472,10 @@ static _Noreturn void power_off(int status) {
 
 /* Clears away what is left of a service that has ended, and plans its next start, as a supervisor
  * would. */
-static void plan_restart(struct member_process *self) {
+static void schedule_restart(struct member_process *self) {
     struct job *service = &self->job[JOB_START];
     (void)kill(-service->pid, SIGKILL);
-    copy_output_exit(&self->output, service->status, self->now_us, false);
+    instance_output_exit(&self->output, service->status, self->now_us, false);
 
     sys_close(&service->io.out);
     sys_close(&self->disk.listener);
@@ -482,45 +484,45 @@ static void plan_restart(struct member_process *self) {
     self->begin_us = self->now_us + MEMBER_RESTART_US;
 }
 
-static void report_unanswered(struct member_process *self) {
+static void report_blocked_socket(struct member_process *self) {
     /* A copy may rightly get no answer, while it asks for the lock. */
     const int64_t served_us = time_max(self->app.matched_us, self->requests.served_us);
-    const int64_t asked_from_us = self->is_app ? served_us - TICK_US : TIME_NEVER;
+    const int64_t sent_after_us = self->is_app ? served_us - TICK_US : TIME_NEVER;
 
-    const enum unanswered_news news =
-        unanswered_look(&self->unanswered, self->now_us, asked_from_us);
-    if (news == UNANSWERED_BEGUN)
-        inside_report("waits ", text_temp("%" PRId64 " %s", self->unanswered.since_us,
-                                          self->unanswered.peer));
-    if (news == UNANSWERED_OVER)
-        inside_report("answered", "");
+    const enum blocked_socket_change change =
+        blocked_socket_poll(&self->blocked_socket, self->now_us, sent_after_us);
+    if (change == BLOCKED_SOCKET_DETECTED)
+        sandbox_io_report("waits ", text_temp("%" PRId64 " %s", self->blocked_socket.since_us,
+                                              self->blocked_socket.peer));
+    if (change == BLOCKED_SOCKET_CLEARED)
+        sandbox_io_report("answered", "");
 }
 
 /* Starts the service when that is due, and watches its requests. */
-static void serve_copy(struct member_process *self) {
-    if (self->job[JOB_START].exited && !self->stopping)
-        plan_restart(self);
-    if (self->now_us >= self->begin_us && !self->frozen) {
+static void serve_instance(struct member_process *self) {
+    if (self->job[JOB_START].has_exited && !self->is_stopping)
+        schedule_restart(self);
+    if (self->now_us >= self->begin_us && !self->is_frozen) {
         self->begin_us = TIME_NEVER;
         start_job(self, JOB_START);
     }
 
-    if (!self->frozen)
-        report_unanswered(self);
+    if (!self->is_frozen)
+        report_blocked_socket(self);
 }
 
 /* Returns a variable that is meant only for us, or "", and keeps the jobs from inheriting it. */
-static const char *take_variable(const char *name) {
+static const char *pop_variable(const char *name) {
     const char *value = getenv(name);
     (void)unsetenv(name);
     return value != NULL ? value : "";
 }
 
 /* Returns whether there is any pattern. */
-static bool take_patterns(const char *patterns[PATTERN_KINDS]) {
+static bool pop_patterns(const char *patterns[PATTERN_KINDS]) {
     bool has_any = false;
     for (int i = 0; i < PATTERN_KINDS; i++) {
-        patterns[i] = take_variable(member_pattern_variables[i]);
+        patterns[i] = pop_variable(member_pattern_variables[i]);
         has_any |= patterns[i][0] != '\0';
     }
 
@@ -528,58 +530,58 @@ static bool take_patterns(const char *patterns[PATTERN_KINDS]) {
 }
 
 /* Makes the store reachable at localhost.  Returns false if this sandbox is no client of one. */
-static bool reach_store(uint8_t node) {
-    const char *entry = take_variable(MEMBER_ENTRY_VARIABLE);
+static bool route_to_store(uint8_t node) {
+    const char *entry = pop_variable(MEMBER_ENTRY_VARIABLE);
     if (entry[0] == '\0')
         return false;
 
-    if (!sandbox_reach_store(node, (uint8_t)(entry[0] - 'A'),
-                             take_variable(MEMBER_STORE_NAME_VARIABLE),
-                             take_variable(MEMBER_STORE_PORTS_VARIABLE)))
-        inside_report("warning cannot reach the store at localhost, only by its variables: ",
-                      strerror(errno));
+    if (!sandbox_route_to_store(node, (uint8_t)(entry[0] - 'A'),
+                                pop_variable(MEMBER_STORE_NAME_VARIABLE),
+                                pop_variable(MEMBER_STORE_PORTS_VARIABLE)))
+        sandbox_io_report("warning cannot reach the store at localhost, only by its variables: ",
+                          strerror(errno));
     return true;
 }
 
 /* Finds out whether this member prints work, and is a copy of a service, and prepares for that. */
-static void prepare_copy(struct member_process *self, uint8_t node) {
+static void prepare_instance(struct member_process *self, uint8_t node) {
     const char *patterns[PATTERN_KINDS];
     struct err_info info;
-    self->reads_output = take_patterns(patterns);
-    if (self->reads_output && copy_output_open(&self->output, patterns, &info) != ERR_NONE)
-        inside_fail("", info.text);
+    self->reads_output = pop_patterns(patterns);
+    if (self->reads_output && instance_output_open(&self->output, patterns, &info) != ERR_NONE)
+        sandbox_io_fail("", info.text);
 
-    self->is_copy = reach_store(node);
+    self->is_instance = route_to_store(node);
     self->begin_us = TIME_NEVER;
 }
 
 static void prepare_app(struct member_process *self) {
     const char *patterns[PATTERN_KINDS], *commands[APP_PROCESSES_MAX];
     struct err_info info;
-    (void)take_patterns(patterns);
+    (void)pop_patterns(patterns);
     for (int i = 0; i < APP_PROCESSES_MAX; i++)
-        commands[i] = take_variable(text_temp(MEMBER_APP_VARIABLE "%d", i));
+        commands[i] = pop_variable(text_temp(MEMBER_APP_VARIABLE "%d", i));
     if (app_processes_open(&self->app, commands, patterns, getenv("RINGLEADER_LOGS"), &info) !=
         ERR_NONE)
-        inside_fail("", info.text);
+        sandbox_io_fail("", info.text);
 
-    self->requests = (struct requests){ .command = take_variable(MEMBER_REQUEST_VARIABLE) };
-    (void)reach_store(SANDBOX_APP);
+    self->requests = (struct requests){ .command = pop_variable(MEMBER_REQUEST_VARIABLE) };
+    (void)route_to_store(SANDBOX_APP);
 }
 
 /* ---- requests from ringleader ----------------------------------------------------------- */
 
 /* Takes the request `disk`.  Tells ringleader if this machine cannot do that. */
-static void set_disk(struct member_process *self, const char *words) {
-    disk_set_fault(&self->disk, words);
+static void set_disk(struct member_process *self, const char *arguments) {
+    disk_set_fault(&self->disk, arguments);
 
     /* Without a listener no fault can be made.  That is no error if none is asked for (0), or if
      * the listener has gone with a service that is stopping or is yet to start. */
-    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->stopping ||
-        (self->is_copy && self->job[JOB_START].pid == 0))
+    if (self->disk.listener >= 0 || self->disk.delay_us == 0 || self->is_stopping ||
+        (self->is_instance && self->job[JOB_START].pid == 0))
         return;
 
-    inside_report(
+    sandbox_io_report(
         "error ",
         "has a disk that cannot be made to hang: that needs seccomp of Linux 5.7 or later");
 }
@@ -588,10 +590,10 @@ static void set_disk(struct member_process *self, const char *words) {
 static void set_clock(const struct member_process *self, const char *offset_us) {
     const int64_t moved = member_clock_set(&self->clock, strtoll(offset_us, NULL, 10));
     if (moved < 0)
-        inside_report("error ",
-                      "has a clock that cannot jump: it was started without --set movable-clocks");
+        sandbox_io_report(
+            "error ", "has a clock that cannot jump: it was started without --set movable-clocks");
     else
-        inside_report_impact(IMPACT_CLOCKS_MOVED, (uint64_t)moved);
+        sandbox_io_report_impact(IMPACT_CLOCKS_MOVED, (uint64_t)moved);
 }
 
 /* Carries out a request from ringleader.  Time spent frozen does not count against the jobs. */
@@ -599,39 +601,39 @@ static void on_request(struct member_process *self, const char *line) {
     struct job *client = &self->job[JOB_WRITE];
     const char *argument = line + strcspn(line, " ");
     if (text_equal(line, "freeze") || text_equal(line, "thaw")) {
-        self->frozen = line[0] == 'f';
-        if (self->frozen)
+        self->is_frozen = line[0] == 'f';
+        if (self->is_frozen)
             (void)kill(-1, SIGSTOP);
         else
             components_thaw(self->supervised.components);
         for (int i = 0; i < JOB_COUNT; i++)
             self->job[i].since_us = self->now_us;
-        self->unknown_us = self->now_us + UNKNOWN_US;
+        self->state_expires_us = self->now_us + STATE_EXPIRY_US;
     } else if (text_equal(line, "shutdown")) {
-        self->stopping = true;
+        self->is_stopping = true;
         if (self->job[JOB_START].pid == 0)
             power_off(0);
         (void)kill(-self->job[JOB_START].pid, SIGTERM);
-    } else if (text_starts(line, SUPERVISOR_PREFIX)) {
-        inside_put_line(self->job[JOB_START].io.in, "", argument + 1);
-    } else if (text_starts(line, FENCE_PREFIX)) {
-        fence_socket_answer(&self->fencing, argument);
+    } else if (text_starts_with(line, SUPERVISOR_PREFIX)) {
+        sandbox_io_write_line(self->job[JOB_START].io.in, "", argument + 1);
+    } else if (text_starts_with(line, FENCE_PREFIX)) {
+        fence_socket_reply(&self->fencing, argument);
     } else if (text_equal(line, "begin")) {
         self->begin_us = self->now_us;
     } else if (text_equal(line, "quiet")) {
-        self->output.reports_all = false;
-    } else if (text_starts(line, "clock ")) {
+        self->output.reports_unmatched = false;
+    } else if (text_starts_with(line, "clock ")) {
         set_clock(self, argument);
-    } else if (text_starts(line, "disk ")) {
+    } else if (text_starts_with(line, "disk ")) {
         set_disk(self, argument);
-    } else if (text_starts(line, "write ") && client->pid == 0) {
+    } else if (text_starts_with(line, "write ") && client->pid == 0) {
         /* There is no client just now, so the write has certainly not happened. */
-        inside_report("wrote ", "no");
-    } else if (text_starts(line, "write ")) {
-        self->writes = true;
+        sandbox_io_report("wrote ", "no");
+    } else if (text_starts_with(line, "write ")) {
+        self->is_write_pending = true;
         client->since_us = self->now_us;
-        inside_put_line(client->io.in, "", argument + 1);
-    } else if (text_starts(line, "lookup ")) {
+        sandbox_io_write_line(client->io.in, "", argument + 1);
+    } else if (text_starts_with(line, "lookup ")) {
         begin_lookup(self, argument + 1);
     } else if (text_equal(line, "read")) {
         end_job(self, JOB_READ);
@@ -647,7 +649,7 @@ static void on_request(struct member_process *self, const char *line) {
 static void wait_until(struct member_process *self, struct pollfd *fds, int64_t until_us) {
     struct disk *disk = &self->disk;
     const int waiting = disk->count;
-    bool news = false;
+    bool has_input = false;
 
     do {
         (void)sys_poll(fds, WATCH_COUNT, 1000 * (until_us - self->now_us));
@@ -669,12 +671,12 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
             }
         } else if (ioctl(disk->listener, SECCOMP_IOCTL_NOTIF_RECV, &call) == 0) {
             self->output.written_us = sys_real_ns() / 1000;
-            disk_take_call(disk, &call, self->now_us);
+            disk_handle_call(disk, &call, self->now_us);
         }
 
         for (int i = JOB_STATE; i <= WATCH_STDIN; i++)
-            news |= fds[i].revents != 0;
-    } while (!news && disk->count == waiting && self->now_us < until_us);
+            has_input |= fds[i].revents != 0;
+    } while (!has_input && disk->count == waiting && self->now_us < until_us);
 }
 
 /* Starts the service and runs the member's main loop.  It exits when the service has ended, or
@@ -682,15 +684,15 @@ static void wait_until(struct member_process *self, struct pollfd *fds, int64_t 
 static _Noreturn void serve(struct member_process *self) {
     struct pollfd fds[WATCH_COUNT] = { [WATCH_STDIN] = { STDIN_FILENO, POLLIN, 0 } };
     struct text line = text_local(200);
-    for (int i = 0; i < COPY_STREAMS; i++)
+    for (int i = 0; i < INSTANCE_STREAMS; i++)
         fds[WATCH_OUTPUT + i] =
             (struct pollfd){ self->reads_output ? self->output.stream[i].out : -1, POLLIN, 0 };
-    if (!self->is_copy && self->job[JOB_START].command != NULL)
+    if (!self->is_instance && self->job[JOB_START].command != NULL)
         start_job(self, JOB_START);
 
     for (;;) {
         self->now_us = sys_real_ns() / 1000;
-        while (inside_next_line(&self->ringleader, &line))
+        while (sandbox_io_read_line(&self->ringleader, &line))
             on_request(self, line.data);
         if (self->ringleader.out < 0)
             power_off(0);
@@ -703,19 +705,19 @@ static _Noreturn void serve(struct member_process *self) {
             for (struct job *job = self->job; job < self->job + JOB_COUNT; job++) {
                 if (job->pid != pid)
                     continue;
-                job->exited = true;
+                job->has_exited = true;
                 job->status = process_shell_status(status);
             }
         }
 
-        if (self->is_copy)
-            serve_copy(self);
-        const bool has_output =
-            self->reads_output && copy_output_read(&self->output, self->now_us, self->frozen);
+        if (self->is_instance)
+            serve_instance(self);
+        const bool has_output = self->reads_output &&
+                                instance_output_read(&self->output, self->now_us, self->is_frozen);
         /* Signal 0 only asks whether any process of the group is left. */
-        if (service->exited && (!self->stopping || kill(-service->pid, 0) != 0)) {
+        if (service->has_exited && (!self->is_stopping || kill(-service->pid, 0) != 0)) {
             if (self->reads_output)
-                copy_output_exit(&self->output, service->status, self->now_us, true);
+                instance_output_exit(&self->output, service->status, self->now_us, true);
             disk_report_calls(&self->disk, self->now_us);
             power_off(service->status);
         }
@@ -727,23 +729,23 @@ static _Noreturn void serve(struct member_process *self) {
         fds[JOB_START] = (struct pollfd){ has_space ? self->disk.listener : -1, POLLIN, 0 };
 
         for (enum member_job i = JOB_STATE; i < JOB_COUNT; i++) {
-            if (!self->frozen && serve_job(self, i))
+            if (!self->is_frozen && serve_job(self, i))
                 wait_us = 0;
-            const bool watched = !self->frozen && self->job[i].pid != 0;
+            const bool watched = !self->is_frozen && self->job[i].pid != 0;
             fds[i] = (struct pollfd){ watched ? self->job[i].io.out : -1, POLLIN, 0 };
         }
 
-        if (!self->frozen)
+        if (!self->is_frozen)
             fence_socket_serve(&self->fencing);
 
         /* States are passed on at most once in TICK_US. */
-        if (!self->frozen && self->job[JOB_STATE].command != NULL &&
-            self->now_us > self->unknown_us)
+        if (!self->is_frozen && self->job[JOB_STATE].command != NULL &&
+            self->now_us > self->state_expires_us)
             set_state(self, ROLE_NAME_UNKNOWN);
-        if (self->state[0] != '\0' && self->now_us >= self->state_us) {
-            inside_report("state ", self->state);
+        if (self->state[0] != '\0' && self->now_us >= self->next_state_report_us) {
+            sandbox_io_report("state ", self->state);
             self->state[0] = '\0';
-            self->state_us = self->now_us + TICK_US;
+            self->next_state_report_us = self->now_us + TICK_US;
         }
 
         wait_until(self, fds, self->now_us + time_min(wait_us, TICK_US));
@@ -753,32 +755,32 @@ static _Noreturn void serve(struct member_process *self) {
 /* The main loop of the application's sandbox.  It exits when ringleader closes our stdin. */
 static _Noreturn void serve_app(struct member_process *self) {
     struct pollfd fds[1 + APP_STREAMS_MAX] = { { STDIN_FILENO, POLLIN, 0 } };
-    const unsigned watched = 1 + app_processes_watch(&self->app, fds + 1);
+    const unsigned watched = 1 + app_processes_fill_pollfds(&self->app, fds + 1);
     struct text line = text_local(200);
 
     for (int64_t ports_due_us = 0;;) {
         int status;
         self->now_us = sys_real_ns() / 1000;
-        while (inside_next_line(&self->ringleader, &line))
+        while (sandbox_io_read_line(&self->ringleader, &line))
             on_request(self, line.data);
         if (self->ringleader.out < 0)
             power_off(0);
 
         for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-            requests_take_exit(&self->requests, pid, process_shell_status(status), self->now_us);
-            app_processes_take_exit(&self->app, pid, process_shell_status(status), self->now_us);
+            requests_handle_exit(&self->requests, pid, process_shell_status(status), self->now_us);
+            app_processes_handle_exit(&self->app, pid, process_shell_status(status), self->now_us);
         }
 
         if (self->now_us >= ports_due_us) {
-            sandbox_prefer_own_listeners();
+            sandbox_prefer_local_listeners();
             ports_due_us = self->now_us + 2 * TICK_US;
         }
 
-        requests_serve(&self->requests, self->now_us);
-        report_unanswered(self);
-        if (intermediary_look(&self->intermediary, self->now_us, self->requests.command[0] != '\0'))
-            inside_report("intermediary ", self->intermediary.name);
-        if (!app_processes_serve(&self->app, self->now_us))
+        requests_poll(&self->requests, self->now_us);
+        report_blocked_socket(self);
+        if (intermediary_poll(&self->intermediary, self->now_us, self->requests.command[0] != '\0'))
+            sandbox_io_report("intermediary ", self->intermediary.name);
+        if (!app_processes_poll(&self->app, self->now_us))
             (void)sys_poll(fds, watched, 1000 * TICK_US);
     }
 }
@@ -789,20 +791,20 @@ static void mount_files(struct member_process *self, const char *folder, FILE *s
     const char *logs = getenv("RINGLEADER_LOGS"), *config_files = getenv("CONFIG_FILES");
     const struct mounts_plan plan = { folder, logs != NULL ? logs : "",
                                       config_files != NULL && config_files[0] != '\0', sockets,
-                                      .parent_folder = take_variable(MEMBER_PARENT_VARIABLE) };
+                                      .parent_folder = pop_variable(MEMBER_PARENT_VARIABLE) };
     struct err_info info;
-    if (!mounts_make(&plan, &info))
-        inside_fail("", info.text);
+    if (!mounts_setup(&plan, &info))
+        sandbox_io_fail("", info.text);
 
-    const char *users = take_variable(MEMBER_USERS_VARIABLE);
-    if (strstr(users, MEMBER_USERS_COPY) != NULL ||
-        (strstr(users, member_job_variables[JOB_START]) != NULL && !plan.has_config)) {
+    const char *user_jobs = pop_variable(MEMBER_USER_JOBS_VARIABLE);
+    if (strstr(user_jobs, MEMBER_USER_INSTANCE) != NULL ||
+        (strstr(user_jobs, member_job_variables[JOB_START]) != NULL && !plan.has_config)) {
         mounts_unlock_current_folder();
         return;
     }
 
     for (int i = JOB_STATE; i < JOB_COUNT; i++)
-        self->unlocks_folder[i] = strstr(users, member_job_variables[i]) != NULL;
+        self->unlocks_folder[i] = strstr(user_jobs, member_job_variables[i]) != NULL;
 }
 
 void member_main(void) {
@@ -811,13 +813,13 @@ void member_main(void) {
         .disk = { .listener = -1 },
     };
 
-    const char *name = take_variable(MEMBER_SELF_VARIABLE), *folder = getenv("RINGLEADER_DIR");
-    const uint8_t nodes = (uint8_t)strtoul(take_variable(MEMBER_NODES_VARIABLE), NULL, 10);
+    const char *name = pop_variable(MEMBER_SELF_VARIABLE), *folder = getenv("RINGLEADER_DIR");
+    const uint8_t nodes = (uint8_t)strtoul(pop_variable(MEMBER_NODES_VARIABLE), NULL, 10);
     struct err_info info;
-    if (!member_clock_prepare(&self.clock, take_variable(MEMBER_CLOCK_VARIABLE), &info))
-        inside_fail("", info.text);
+    if (!member_clock_prepare(&self.clock, pop_variable(MEMBER_CLOCK_VARIABLE), &info))
+        sandbox_io_fail("", info.text);
 
-    redact_inherit(take_variable(MEMBER_SECRETS_VARIABLE));
+    redact_inherit(pop_variable(MEMBER_SECRETS_VARIABLE));
 
     /* The jobs' commands come in variables, which the jobs are not to inherit. */
     for (int i = 0; i < JOB_COUNT; i++) {
@@ -825,63 +827,62 @@ void member_main(void) {
         (void)unsetenv(member_job_variables[i]);
     }
 
-    self.supervised =
-        (struct supervisor_commands){ self.job[JOB_START].command,
-                                      take_variable(SUPERVISOR_VERB_VARIABLE),
-                                      components_open(take_variable(MEMBER_MANAGER_VARIABLE),
-                                                      take_variable(MEMBER_SERVER_VARIABLE)) };
+    self.supervised = (struct supervisor_commands){
+        self.job[JOB_START].command, pop_variable(SUPERVISOR_VERB_VARIABLE),
+        components_open(pop_variable(MEMBER_MANAGER_VARIABLE), pop_variable(MEMBER_SERVER_VARIABLE))
+    };
     if (self.supervised.components == NULL)
-        inside_fail("cannot share memory: ", strerror(errno));
+        sandbox_io_fail("cannot share memory: ", strerror(errno));
     self.has_supervisor = self.supervised.verb[0] != '\0';
 
-    const bool as_root = take_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
-    const char *own = getenv("NODE_DIR");
-    self.disk.folder = own != NULL ? realpath(own, NULL) : NULL;
-    const bool is_outside = text_equal(name, OUTSIDE_NAME);
+    const bool as_root = pop_variable(MEMBER_ROOT_VARIABLE)[0] != '\0';
+    const char *node_dir = getenv("NODE_DIR");
+    self.disk.folder = node_dir != NULL ? realpath(node_dir, NULL) : NULL;
+    const bool is_external = text_equal(name, EXTERNAL_CLIENT_NAME);
     self.is_app = text_equal(name, APP_NAME);
     if (name[0] == '\0' || self.disk.folder == NULL || nodes == 0 || folder == NULL ||
-        (!self.is_app && self.job[is_outside ? JOB_WRITE : JOB_START].command == NULL))
-        inside_fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
+        (!self.is_app && self.job[is_external ? JOB_WRITE : JOB_START].command == NULL))
+        sandbox_io_fail("ringleader: ", MEMBER_ARGUMENT " is for ringleader itself");
 
-    const uint8_t node = is_outside    ? SANDBOX_OUTSIDE
+    const uint8_t node = is_external   ? SANDBOX_EXTERNAL
                          : self.is_app ? SANDBOX_APP
                                        : (uint8_t)(name[0] - 'A');
 
     FILE *sockets = mounts_list_sockets();
     /* This moves us into new namespaces, in which our next child is process 1. */
-    const int packets = sandbox_open(node, nodes, as_root, &info);
-    if (packets < 0)
-        inside_fail("", info.text);
+    const int packet_fd = sandbox_open(node, nodes, as_root, &info);
+    if (packet_fd < 0)
+        sandbox_io_fail("", info.text);
     const pid_t first = fork();
     if (first < 0)
-        inside_fail("cannot start a process: ", strerror(errno));
+        sandbox_io_fail("cannot start a process: ", strerror(errno));
 
     (void)prctl(PR_SET_NAME, process_name);
-    if (first > 0 && self.clock.is_movable)
+    if (first > 0 && self.clock.is_adjustable)
         _exit(process_shell_status(member_clock_trace(&self.clock, first)));
     if (first > 0)
         _exit(wait_for(first));
     if (getpid() != 1)
-        inside_fail("", "no sandbox"); /* kill(-1) must not reach other processes */
+        sandbox_io_fail("", "no sandbox"); /* kill(-1) must not reach other processes */
     /* Die with the parent; the end of process 1 takes the whole sandbox with it. */
     (void)prctl(PR_SET_PDEATHSIG, SIGKILL);
     mount_files(&self, folder, sockets);
-    if (!sandbox_name_hosts(node, nodes, take_variable(MEMBER_NAMES_VARIABLE)))
-        inside_fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
+    if (!sandbox_set_host_names(node, nodes, pop_variable(MEMBER_NAMES_VARIABLE)))
+        sandbox_io_fail("cannot give a node its own host name and /etc/hosts: ", strerror(errno));
     if (!member_clock_begin(&self.clock, &info))
-        inside_fail("", info.text);
+        sandbox_io_fail("", info.text);
     if (getenv(FENCE_SOCKET_VARIABLE) != NULL && !fence_socket_open(&self.fencing))
-        inside_fail("cannot open the socket for fencing: ", strerror(errno));
+        sandbox_io_fail("cannot open the socket for fencing: ", strerror(errno));
     (void)sandbox_allow_low_ports(); /* if this fails, a server that needs one says so */
     if (self.is_app)
         prepare_app(&self);
     else
-        prepare_copy(&self, node);
-    if (take_variable(MEMBER_REACHED_VARIABLE)[0] != '\0')
+        prepare_instance(&self, node);
+    if (pop_variable(MEMBER_IS_ENTRY_VARIABLE)[0] != '\0')
         (void)sandbox_allow_localhost(); /* if this fails, a copy tells of it */
 
     /* Our stdin is a local socket to ringleader, so it can carry the descriptor. */
-    (void)sandbox_send_fd(STDIN_FILENO, packets);
+    (void)sandbox_send_fd(STDIN_FILENO, packet_fd);
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
     if (self.is_app)
         serve_app(&self);
@@ -899,7 +900,7 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
     FILE *file = fopen(path, "re");
 
     while (file != NULL && getdelim(&entry, &capacity, '\0', file) > 0) {
-        if (text_starts(entry, name) && entry[strlen(name)] == '=')
+        if (text_starts_with(entry, name) && entry[strlen(name)] == '=')
             text_add(out, entry + strlen(name) + 1);
     }
 
@@ -915,7 +916,7 @@ static void read_variable(pid_t pid, const char *name, struct text *out) {
 static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info *info) {
     enum { RUNS_MAX = 20 };
     struct text list = text_local(200);
-    struct process_seen seen;
+    struct process_info seen;
     pid_t runs[RUNS_MAX];
     int count = 0;
     DIR *proc = opendir("/proc");
@@ -962,7 +963,7 @@ static enum err find_member(long run, uint8_t node, pid_t *out, struct err_info 
  * the same. */
 static void announce_exec(pid_t member, uint8_t node, char *const *command) {
     struct member_exec_notice notice = { .node = node };
-    struct text line = text_in(notice.command_line, sizeof notice.command_line);
+    struct text line = text_init(notice.command_line, sizeof notice.command_line);
     struct text path = text_local(64);
 
     /* The dashboard's `:exec` comes as `sh -c LINE`, and LINE is what its user has typed. */
@@ -995,7 +996,7 @@ static pid_t enter_and_fork(pid_t member) {
 
     const pid_t pid = clock.length > 0 ? member_clock_fork(member, &error) : fork();
     if (error != 0)
-        inside_put_line(
+        sandbox_io_write_line(
             STDERR_FILENO,
             "ringleader: exec: the command has the true time, not the node's: ", strerror(error));
     return pid;
@@ -1032,8 +1033,8 @@ enum err member_exec(long run, uint8_t node, char *const *command, int *status,
         execvp(command[0], command);
 
         const int error = errno;
-        err_info_describe(info, "%s: %s", command[0], strerror(error));
-        inside_put_line(STDERR_FILENO, "ringleader: exec: ", info->text);
+        err_info_set(info, "%s: %s", command[0], strerror(error));
+        sandbox_io_write_line(STDERR_FILENO, "ringleader: exec: ", info->text);
         /* These are a shell's statuses for a command that is not found, and one that cannot be
          * run. */
         _exit(error == ENOENT ? 127 : 126);

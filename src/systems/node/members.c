@@ -38,7 +38,7 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/subject/trace/writes.h"
 
-#define END_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
+#define TERMINATE_TIMEOUT_NS INT64_C(1500000000) /* for the kernel to empty a sandbox */
 
 void members_init(struct members *self, struct host *host, const struct trace_header *header,
                   const struct system_config *config, struct launcher *launcher) {
@@ -53,8 +53,8 @@ void members_init(struct members *self, struct host *host, const struct trace_he
     self->config = *config;
     self->exec_pipe[0] = -1;
     self->exec_pipe[1] = -1;
-    self->outside = (struct process){ .in = -1, .out = -1 };
-    self->app = self->outside;
+    self->external = (struct process){ .in = -1, .out = -1 };
+    self->app = self->external;
 }
 
 enum err members_open_exec_pipe(struct members *self, struct err_info *info) {
@@ -68,18 +68,18 @@ enum err members_make_shared(struct members *self, struct err_info *info) {
 
     /* `started` counts the launcher's processes, and so gives each run another folder. */
     snprintf(self->shared, sizeof self->shared, "%s/shared-%u", launcher->folder,
-             atomic_load(&launcher->started));
+             atomic_load(&launcher->folder_count));
     if (mkdir(self->shared, 0700) != 0)
         return err_describe(info, ERR_WRITE, "cannot make %s: %s", self->shared, strerror(errno));
 
     return ERR_NONE;
 }
 
-enum err members_keep_logs(struct members *self, struct err_info *info) {
+enum err members_save_logs(struct members *self, struct err_info *info) {
     const char *logs = self->setup->log_folder;
     for (uint8_t id = 0; logs[0] != '\0' && id < SANDBOXES_MAX; id++) {
         /* Several processes have a log each, which their sandbox opens. */
-        const bool is_app = id == OUTSIDE_APP && self->setup->app_count == 1;
+        const bool is_app = id == EXTERNAL_APP && self->setup->app_count == 1;
         if (id >= self->nodes && !is_app)
             continue;
 
@@ -87,7 +87,7 @@ enum err members_keep_logs(struct members *self, struct err_info *info) {
         snprintf(path, sizeof path, "%s/%s.log", logs, is_app ? APP_NAME : node_name(id));
         FILE *file = fopen(path, "ae"); /* creates it with the user's usual permissions */
         if (file == NULL || fclose(file) != 0 ||
-            !process_keep_log(members_process(self, id), self->host->launcher, path))
+            !process_set_persistent_log(members_process(self, id), self->host->launcher, path))
             return err_describe(info, ERR_WRITE, "cannot write %s: %s", path, strerror(errno));
     }
 
@@ -95,9 +95,9 @@ enum err members_keep_logs(struct members *self, struct err_info *info) {
 }
 
 struct process *members_process(struct members *self, uint8_t id) {
-    if (id == OUTSIDE_APP)
+    if (id == EXTERNAL_APP)
         return &self->app;
-    return id == CLIENT_OUTSIDE ? &self->outside : &self->host->node[id].process;
+    return id == CLIENT_EXTERNAL ? &self->external : &self->host->node[id].process;
 }
 
 void members_send(struct members *self, uint8_t id, const char *line) {
@@ -106,14 +106,14 @@ void members_send(struct members *self, uint8_t id, const char *line) {
 
 /* ---- starting and ending ---- */
 
-enum err members_start(struct members *self, uint8_t id, int *packets, struct err_info *info) {
+enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info) {
     struct process *process = members_process(self, id);
     struct text variables = text_local(ENVIRONMENT_BYTES);
-    struct text why = text_in(info->text, sizeof info->text);
-    if (id == CLIENT_OUTSIDE)
-        environment_of_outside(&self->host->header, &self->config, self->shared, &variables);
-    else if (id == OUTSIDE_APP)
-        environment_of_app(&self->host->header, &self->config, self->app_entry, self->shared,
+    struct text reason = text_init(info->text, sizeof info->text);
+    if (id == CLIENT_EXTERNAL)
+        environment_of_external(&self->host->header, &self->config, self->shared, &variables);
+    else if (id == EXTERNAL_APP)
+        environment_of_app(&self->host->header, &self->config, self->app_entry_node, self->shared,
                            &variables);
     else
         environment_of_member(&self->host->header, &self->config, id, self->shared, &variables);
@@ -124,7 +124,7 @@ enum err members_start(struct members *self, uint8_t id, int *packets, struct er
 
     environment_add(&variables, MEMBER_CLOCK_VARIABLE,
                     self->setup->movable_clocks && id < self->nodes
-                        ? text_temp("%" PRId64, self->host->sim.ring.node[id].clock_offset_us)
+                        ? text_temp("%" PRId64, self->host->sim.network.node[id].clock_offset_us)
                         : "");
 
     /* Its stdin is a socket, so that it can pass a descriptor back to us. */
@@ -136,38 +136,38 @@ enum err members_start(struct members *self, uint8_t id, int *packets, struct er
     if (err != ERR_NONE)
         return err;
 
-    *packets = sandbox_receive_fd(process->in);
-    if (*packets >= 0)
+    *packet_fd = sandbox_receive_fd(process->in);
+    if (*packet_fd >= 0)
         return ERR_NONE;
 
-    process_last_words(process, &why);
+    process_stderr_tail(process, &reason);
     return ERR_UNSUPPORTED;
 }
 
 void members_forget(struct members *self, uint8_t id) {
-    self->told[id].frozen = false;
-    self->told[id].stopping = false;
+    self->requested[id].is_frozen = false;
+    self->requested[id].is_stopping = false;
 }
 
-void members_end(struct members *self, struct node_set who) {
-    const int64_t until_ns = sys_real_ns() + END_NS;
+void members_terminate(struct members *self, struct node_set targets) {
+    const int64_t until_ns = sys_real_ns() + TERMINATE_TIMEOUT_NS;
     /* A member kills its sandbox and exits when its stdin closes. */
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (set_has(who, id))
-            process_hang_up(&self->host->node[id].process);
+        if (set_has(targets, id))
+            process_close_pipes(&self->host->node[id].process);
     }
 
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (set_has(who, id))
-            process_end(&self->host->node[id].process, until_ns - sys_real_ns());
+        if (set_has(targets, id))
+            process_shut_down(&self->host->node[id].process, until_ns - sys_real_ns());
     }
 }
 
-static void close_outside(struct process *process) {
+static void close_external(struct process *process) {
     if (process->launcher == NULL)
         return;
 
-    process_end(process, END_NS);
+    process_shut_down(process, TERMINATE_TIMEOUT_NS);
     process_remove_folder(process);
     process_close(process);
 }
@@ -209,11 +209,11 @@ static void redact_logs(const char *folder) {
 }
 
 void members_close(struct members *self) {
-    process_hang_up(&self->outside);
-    process_hang_up(&self->app);
-    members_end(self, set_all(self->nodes));
-    close_outside(&self->outside);
-    close_outside(&self->app);
+    process_close_pipes(&self->external);
+    process_close_pipes(&self->app);
+    members_terminate(self, set_all(self->nodes));
+    close_external(&self->external);
+    close_external(&self->app);
 
     for (uint8_t id = 0; id < self->nodes; id++)
         process_remove_folder(&self->host->node[id].process);
@@ -231,18 +231,20 @@ void members_close(struct members *self) {
     "name (ringleader help upgrade)."
 
 /* Describes the end of a start command before the cluster has started, and returns ERR_USAGE. */
-static enum err refuse_start(const struct members *self, uint8_t id, struct err_info *info) {
+static enum err describe_start_failure(const struct members *self, uint8_t id,
+                                       struct err_info *info) {
     const struct process *process = &self->host->node[id].process;
     const int status = process_shell_status(process->status);
-    struct text text = text_in(info->text, sizeof info->text);
-    struct text words = text_local(sizeof info->text);
-    process_last_words(process, &words);
-    if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL && words.length > 0) {
+    struct text text = text_init(info->text, sizeof info->text);
+    struct text stderr_tail = text_local(sizeof info->text);
+    process_stderr_tail(process, &stderr_tail);
+    if (self->setup->config_paths[0] != '\0' && status < SHELL_SIGNAL_BASE &&
+        stderr_tail.length > 0) {
         /* Which node ends first is chance, and would make one error look like several. */
         const bool is_proxy = set_has(self->host->header.programs.kinds.declared[KIND_PROXY], id);
         text_addf(&text, "%s does not start with this configuration: %s",
-                  is_proxy ? "the proxy" : self->setup->system, words.data);
-        text_add(&text, self->config.is_users_file || is_proxy ? "" : OTHER_RELEASE_HINT);
+                  is_proxy ? "the proxy" : self->setup->system, stderr_tail.data);
+        text_add(&text, self->config.is_user_adapter || is_proxy ? "" : OTHER_RELEASE_HINT);
         return ERR_USAGE;
     }
 
@@ -254,79 +256,79 @@ static enum err refuse_start(const struct members *self, uint8_t id, struct err_
     if (status == 0)
         text_add(&text, "\nA start command must stay in the foreground. For a JSON node there is "
                         "`ringleader test -- PROGRAM`.");
-    else if (self->setup->has_roles_by_work && header_is_own_system(&self->host->header))
+    else if (self->setup->has_roles_by_work && header_is_custom_system(&self->host->header))
         text_add(&text, STORE_HINT);
     return ERR_USAGE;
 }
 
-enum err members_take_exit(struct members *self, uint8_t id, bool is_starting,
-                           struct err_info *info) {
+enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
+                             struct err_info *info) {
     struct host *host = self->host;
 
     /* An exit is no error after a `shutdown`, or while its disk fails or is full: a
      * careful database exits when it cannot write. */
-    const bool is_full = self->told[id].disk_us == DISK_FULL;
-    const bool no_disk = is_full || self->told[id].disk_us == DISK_FAILS;
+    const bool is_full = self->requested[id].disk_us == DISK_FULL;
+    const bool no_disk = is_full || self->requested[id].disk_us == DISK_FAILS;
     if (no_disk)
-        ring_note(&self->host->sim.ring, NOTE_REMARK,
-                  text_temp("%s exited while its disk was %s", node_name(id),
-                            is_full ? "full" : "failing"));
-    if (no_disk && !self->told[id].stopping) {
+        network_note(&self->host->sim.network, NOTE_PLAIN,
+                     text_temp("%s exited while its disk was %s", node_name(id),
+                               is_full ? "full" : "failing"));
+    if (no_disk && !self->requested[id].is_stopping) {
         struct text error = text_local(EVENT_TEXT_BYTES);
-        process_last_words(&host->node[id].process, &error);
+        process_stderr_tail(&host->node[id].process, &error);
         state_line_emit_exit(host, id, (uint8_t)process_shell_status(host->node[id].process.status),
                              error.data);
     }
-    if (no_disk || self->told[id].stopping) {
+    if (no_disk || self->requested[id].is_stopping) {
         host_kill(host, id);
         return ERR_NONE;
     }
 
     if (is_starting)
-        return refuse_start(self, id, info);
+        return describe_start_failure(self, id, info);
 
     /* With NULL, the error says how the process itself has ended. */
-    host_ended(host, id, NULL);
+    host_handle_exit(host, id, NULL);
     return ERR_NONE;
 }
 
 /* ---- requests ---- */
 
 void members_freeze(struct members *self, uint8_t id, bool is_frozen) {
-    if (is_frozen != self->told[id].frozen)
+    if (is_frozen != self->requested[id].is_frozen)
         members_send(self, id, is_frozen ? "freeze" : "thaw");
-    self->told[id].frozen = is_frozen;
+    self->requested[id].is_frozen = is_frozen;
 }
 
 void members_send_disk(struct members *self, uint8_t id) {
-    members_send(
-        self, id,
-        text_temp("disk %" PRId64 " %s", self->told[id].disk_us, self->told[id].full_volume));
+    members_send(self, id,
+                 text_temp("disk %" PRId64 " %s", self->requested[id].disk_us,
+                           self->requested[id].full_volume));
 }
 
 /* Tells a member of the offset that its clock has now.  One that is dead hears of it as it starts.
  */
 static void step_clock(struct members *self, uint8_t id) {
-    const struct ring_node *node = &self->host->sim.ring.node[id];
+    const struct network_node *node = &self->host->sim.network.node[id];
     if (node->alive)
         members_send(self, id, text_temp("clock %" PRId64, node->clock_offset_us));
 }
 
 void members_shut_down(struct members *self, uint8_t id) {
-    self->told[id].stopping = true;
+    self->requested[id].is_stopping = true;
     members_send(self, id, "shutdown");
 }
 
-void members_command(struct members *self, uint8_t id, const struct command *command) {
-    const struct ring *ring = &self->host->sim.ring;
-    struct member_requests *told = &self->told[id];
+void members_handle_command(struct members *self, uint8_t id, const struct command *command) {
+    const struct network *ring = &self->host->sim.network;
+    struct member_state *requested = &self->requested[id];
     if (command->kind == COMMAND_DISK) {
         /* A dead member is told as it starts. */
-        told->disk_us = command->hangs     ? TIME_NEVER
-                        : command->is_full ? DISK_FULL
-                        : command->fails   ? DISK_FAILS
-                                           : command->delay_us;
-        text_copy(told->full_volume, sizeof told->full_volume,
+        requested->disk_us = command->hangs     ? TIME_NEVER
+                             : command->is_full ? DISK_FULL
+                             : command->fails   ? DISK_FAILS
+                                                : command->delay_us;
+        text_copy(requested->full_volume, sizeof requested->full_volume,
                   command_fills_volume(command) ? command->volume : "");
         if (ring->node[id].alive)
             members_send_disk(self, id);
@@ -338,17 +340,17 @@ void members_command(struct members *self, uint8_t id, const struct command *com
 }
 
 struct node_set members_stopping(const struct members *self) {
-    struct node_set stopping = SET_EMPTY;
+    struct node_set stopping_nodes = SET_EMPTY;
     for (uint8_t id = 0; id < self->nodes; id++) {
-        if (self->told[id].stopping)
-            stopping = set_with(stopping, id);
+        if (self->requested[id].is_stopping)
+            stopping_nodes = set_with(stopping_nodes, id);
     }
 
-    return stopping;
+    return stopping_nodes;
 }
 
 bool members_emit_exec(struct members *self) {
-    struct ring *ring = &self->host->sim.ring;
+    struct network *ring = &self->host->sim.network;
     struct member_exec_notice notice;
 
     while (read(self->exec_pipe[0], &notice, sizeof notice) == (ssize_t)sizeof notice) {
@@ -358,8 +360,8 @@ bool members_emit_exec(struct members *self) {
         struct event event;
         system_event_make(&event, ring->now_us, SYSTEM_EVENT_EXEC, notice.node);
         notice.command_line[sizeof notice.command_line - 1] = '\0';
-        text_copy(event.own_text, sizeof event.own_text, notice.command_line);
-        ring_emit(ring, &event);
+        text_copy(event.custom_text, sizeof event.custom_text, notice.command_line);
+        network_emit(ring, &event);
         return true;
     }
 

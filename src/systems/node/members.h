@@ -1,7 +1,7 @@
 /* The processes of a cluster's members, as ringleader starts, instructs and ends them.
  *
  * Each is this very program, run again with MEMBER_ARGUMENT (member.h).  The outside client has
- * such a process, too, with the id CLIENT_OUTSIDE, and so has the application, OUTSIDE_APP.  While
+ * such a process, too, with the id CLIENT_EXTERNAL, and so has the application, EXTERNAL_APP. While
  * the cluster's thread runs, all calls need its lock, unless they say otherwise. */
 #pragma once
 
@@ -21,10 +21,10 @@
 #include "systems/subject/trace/writes.h"
 
 /* What a member has been told.  The fault of its disk outlasts its life. */
-struct member_requests {
-    bool frozen, stopping;
-    int64_t disk_us;                /* as in the `disk` request */
-    char full_volume[SOUGHT_BYTES]; /* of the last `disk ... full`, or "" */
+struct member_state {
+    bool is_frozen, is_stopping;
+    int64_t disk_us;                     /* as in the `disk` request */
+    char full_volume[SEARCH_TEXT_BYTES]; /* of the last `disk ... full`, or "" */
 };
 
 struct members {
@@ -32,12 +32,12 @@ struct members {
     const struct system_setup *setup; /* in the host's header */
     uint8_t nodes;
     struct system_config config;
-    char shared[300];       /* $SHARED_DIR */
-    int exec_pipe[2];       /* `ringleader exec` writes a struct member_exec_notice into it */
-    struct process outside; /* pid 0: there is no outside client */
+    char shared[300];        /* $SHARED_DIR */
+    int exec_pipe[2];        /* `ringleader exec` writes a struct member_exec_notice into it */
+    struct process external; /* pid 0: there is no outside client */
     struct process app;
-    uint8_t app_entry; /* its {host}; the owner sets it before the start */
-    struct member_requests told[SANDBOXES_MAX];
+    uint8_t app_entry_node; /* its {host}; the owner sets it before the start */
+    struct member_state requested[SANDBOXES_MAX];
 };
 
 /* Sets up a zeroed struct, and the host with it.  Nothing runs yet. */
@@ -52,25 +52,25 @@ enum err members_make_shared(struct members *self, struct err_info *info);
 
 /* If the user wants the logs kept, has each member's stderr appended to a file in their folder.
  * ERR_WRITE. */
-enum err members_keep_logs(struct members *self, struct err_info *info);
+enum err members_save_logs(struct members *self, struct err_info *info);
 
 /* Returns the process of any sandbox. */
 struct process *members_process(struct members *self, uint8_t id);
 
-/* Sends a request to the first process of a member, or of CLIENT_OUTSIDE. */
+/* Sends a request to the first process of a member, or of CLIENT_EXTERNAL. */
 void members_send(struct members *self, uint8_t id, const char *line);
 
 /* Starts such a process, and waits for the socket of its packets, which the caller then owns.  It
  * needs no lock: the thread touches nothing of a node that is dead.  ERR_UNSUPPORTED, and the
  * errors of process_start(). */
-enum err members_start(struct members *self, uint8_t id, int *packets, struct err_info *info);
+enum err members_start(struct members *self, uint8_t id, int *packet_fd, struct err_info *info);
 
 /* Call it when a member's life ends. */
 void members_forget(struct members *self, uint8_t id);
 
 /* Ends the processes of these nodes, whose lives have ended, side by side.  It waits until nothing
  * runs in their sandboxes, so call it without the lock. */
-void members_end(struct members *self, struct node_set who);
+void members_terminate(struct members *self, struct node_set targets);
 
 /* Ends all processes, and closes the host.  Their folders are removed at once: databases are large,
  * and the launcher's folder may see many runs. */
@@ -78,8 +78,8 @@ void members_close(struct members *self);
 
 /* Ends the life of a member whose process has exited.  If the cluster `is_starting`, that is no
  * finding: it returns ERR_USAGE, and the run must end instead. */
-enum err members_take_exit(struct members *self, uint8_t id, bool is_starting,
-                           struct err_info *info);
+enum err members_handle_exit(struct members *self, uint8_t id, bool is_starting,
+                             struct err_info *info);
 
 /* Freezes or thaws all processes in a sandbox that runs. */
 void members_freeze(struct members *self, uint8_t id, bool is_frozen);
@@ -91,7 +91,7 @@ void members_send_disk(struct members *self, uint8_t id);
 void members_shut_down(struct members *self, uint8_t id);
 
 /* Passes a command on to one member, if it is about its disk, its clock or a clean shutdown. */
-void members_command(struct members *self, uint8_t id, const struct command *command);
+void members_handle_command(struct members *self, uint8_t id, const struct command *command);
 
 /* Returns the members that are shutting down. */
 struct node_set members_stopping(const struct members *self);

@@ -54,12 +54,12 @@ static bool change_mount(const char *path, unsigned flags, struct mount_change c
 }
 
 /* Makes a mount read-only, and all mounts below it. */
-static bool lock(const char *path) {
+static bool make_read_only(const char *path) {
     return change_mount(path, AT_RECURSIVE, (struct mount_change){ .set = MS_RDONLY });
 }
 
 /* Makes a mount writable, but none below it.  If that fails, whoever writes will tell. */
-static void unlock(const char *path) {
+static void make_writable(const char *path) {
     (void)change_mount(path, 0, (struct mount_change){ .clear = MS_RDONLY });
 }
 
@@ -69,7 +69,7 @@ static bool bind_mount(const char *from, const char *to) {
 
 static void unlock_folder(const char *path) {
     if (text_equal(path, "/") || bind_mount(path, path))
-        unlock(path);
+        make_writable(path);
 }
 
 static void make_parents(const char *path) {
@@ -119,28 +119,28 @@ static void mount_kernel_files(void) {
 
 /* Covers /dev with one that has only harmless devices. */
 static bool mount_devices(void) {
-    static const char *const kept[] = { "null", "zero",  "full",   "random", "urandom", "tty",
-                                        "fd",   "stdin", "stdout", "stderr", "shm" };
-    const int machine = open("/dev", O_PATH | O_CLOEXEC);
-    if (machine < 0)
+    static const char *const preserved[] = { "null", "zero",  "full",   "random", "urandom", "tty",
+                                             "fd",   "stdin", "stdout", "stderr", "shm" };
+    const int host_dir = open("/dev", O_PATH | O_CLOEXEC);
+    if (host_dir < 0)
         return false;
 
     const bool is_covered = mount("tmpfs", "/dev", "tmpfs", PLAIN_FILES, "mode=755") == 0;
-    for (size_t i = 0; is_covered && i < COUNT_OF(kept); i++)
-        (void)restore(machine, kept[i], text_temp("/dev/%s", kept[i]));
-    close(machine);
+    for (size_t i = 0; is_covered && i < COUNT_OF(preserved); i++)
+        (void)restore(host_dir, preserved[i], text_temp("/dev/%s", preserved[i]));
+    close(host_dir);
 
     if (!is_covered || mkdir("/dev/pts", 0755) != 0 || symlink("pts/ptmx", "/dev/ptmx") != 0)
         return false;
 
-    (void)lock("/dev");
+    (void)make_read_only("/dev");
     return mount("devpts", "/dev/pts", "devpts", MS_NOSUID, "newinstance,ptmxmode=666") == 0;
 }
 
 /* ---- the empty folders ---- */
 
 /* Does the text have this path, or one below it? */
-static bool names(const char *text, const char *path) {
+static bool mentions_path(const char *text, const char *path) {
     for (const char *at = text; (at = strstr(at, path)) != NULL; at++) {
         const unsigned char next = (unsigned char)at[strlen(path)];
         if (!isalnum(next) && next != '.' && next != '-' && next != '_')
@@ -162,53 +162,53 @@ static void read_environment(struct text *out) {
 }
 
 /* Restores the entries of a covered folder that are needed: all, if it is the current folder. */
-static void restore_needed(DIR *machine, const char *folder) {
+static void restore_needed(DIR *host_dir, const char *folder) {
     struct text needed = text_local(256 * 1024);
     text_addf(&needed, "%s\n", current.path);
     read_environment(&needed);
 
-    for (const struct dirent *entry; (entry = readdir(machine)) != NULL;) {
+    for (const struct dirent *entry; (entry = readdir(host_dir)) != NULL;) {
         char path[PATH_MAX];
         snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
         if (entry->d_type != DT_SOCK &&
-            (text_equal(current.path, folder) || names(needed.data, path) ||
-             names(needed.data, text_temp("../%s", entry->d_name))))
-            (void)restore(dirfd(machine), entry->d_name, path);
+            (text_equal(current.path, folder) || mentions_path(needed.data, path) ||
+             mentions_path(needed.data, text_temp("../%s", entry->d_name))))
+            (void)restore(dirfd(host_dir), entry->d_name, path);
     }
 }
 
-static bool cover_folder(int which, const struct mounts_plan *plan) {
-    const char *folder = covered_folders[which];
+static bool cover_folder(int index, const struct mounts_plan *plan) {
+    const char *folder = covered_folders[index];
     /* The log folder can lie in the parent's, which therefore comes first. */
-    const char *const kept[] = { current.path, plan->parent_folder, plan->run_folder,
-                                 plan->log_folder };
+    const char *const preserved[] = { current.path, plan->parent_folder, plan->run_folder,
+                                      plan->log_folder };
 
     /* A link is left alone: /var/tmp may lead to /tmp, which must not be covered twice. */
     struct stat status;
-    DIR *machine = lstat(folder, &status) == 0 && S_ISDIR(status.st_mode) ? opendir(folder) : NULL;
-    if (machine == NULL)
-        return which != COVER_RUN;
+    DIR *host_dir = lstat(folder, &status) == 0 && S_ISDIR(status.st_mode) ? opendir(folder) : NULL;
+    if (host_dir == NULL)
+        return index != COVER_RUN;
 
     /* A path in /run means the node's own.  The machine's has its resolver, for example. */
     const bool is_covered = mount("tmpfs", folder, "tmpfs", PLAIN_FILES, NULL) == 0;
-    if (is_covered && which != COVER_RUN)
-        restore_needed(machine, folder);
+    if (is_covered && index != COVER_RUN)
+        restore_needed(host_dir, folder);
 
     const size_t length = strlen(folder);
-    for (size_t i = 0; is_covered && i < COUNT_OF(kept); i++) {
-        if (text_starts(kept[i], folder) && kept[i][length] == '/')
-            (void)restore(dirfd(machine), kept[i] + length + 1, kept[i]);
+    for (size_t i = 0; is_covered && i < COUNT_OF(preserved); i++) {
+        if (text_starts_with(preserved[i], folder) && preserved[i][length] == '/')
+            (void)restore(dirfd(host_dir), preserved[i] + length + 1, preserved[i]);
     }
 
-    closedir(machine);
+    closedir(host_dir);
     return is_covered;
 }
 
 static bool cover_folders(const struct mounts_plan *plan) {
-    bool good = mount_devices();
-    for (int i = 0; good && i < COVER_COUNT; i++)
-        good = cover_folder(i, plan);
-    return good;
+    bool ok = mount_devices();
+    for (int i = 0; ok && i < COVER_COUNT; i++)
+        ok = cover_folder(i, plan);
+    return ok;
 }
 
 /* ---- sockets ---- */
@@ -236,25 +236,25 @@ static void hide_sockets(FILE *list) {
 
 /* ---- all of it ---- */
 
-bool mounts_make(const struct mounts_plan *plan, struct err_info *info) {
+bool mounts_setup(const struct mounts_plan *plan, struct err_info *info) {
     if (getcwd(current.path, sizeof current.path) == NULL)
         current.path[0] = '\0';
     current.is_writable = access(current.path, W_OK) == 0;
 
     mount_kernel_files();
-    if (!lock("/") && plan->has_config) {
-        err_info_describe(info,
-                          "cannot keep a node from writing to this machine's files (%s): --config "
-                          "needs mount_setattr of Linux 5.12 or later",
-                          strerror(errno));
+    if (!make_read_only("/") && plan->has_config) {
+        err_info_set(info,
+                     "cannot keep a node from writing to this machine's files (%s): --config "
+                     "needs mount_setattr of Linux 5.12 or later",
+                     strerror(errno));
         return false;
     }
 
-    unlock("/proc");
+    make_writable("/proc");
     unlock_folder("/proc/sys/net");
     if (!cover_folders(plan)) {
-        err_info_describe(info, "cannot give a node its own /dev, /run and /tmp (%s): %s",
-                          strerror(errno), sandbox_advice());
+        err_info_set(info, "cannot give a node its own /dev, /run and /tmp (%s): %s",
+                     strerror(errno), sandbox_advice());
         return false;
     }
 

@@ -23,7 +23,7 @@ FILE *mounts_list_sockets(void);
  * /var/tmp and /dev/shm.  What the environment names in the last three stays readable, as does the
  * current folder.  On a kernel that cannot make the rest read-only it stays writable, which is an
  * error only with `has_config`.  Closes `sockets`.  False: *info. */
-bool mounts_make(const struct mounts_plan *plan, struct err_info *info);
+bool mounts_setup(const struct mounts_plan *plan, struct err_info *info);
 
 /* Makes the current folder as writable as it is on the machine: for the whole sandbox, or only for
  * this process and its children. */

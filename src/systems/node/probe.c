@@ -21,7 +21,7 @@
 struct lone_member {
     struct host host;
     struct members members;
-    int packets; /* its socket; -1: none */
+    int packet_fd; /* its socket; -1: none */
 };
 
 /* Returns a member that does not run yet, or NULL without memory. */
@@ -33,18 +33,18 @@ static struct lone_member *new_member(const struct trace_header *header,
         return NULL;
 
     members_init(&self->members, &self->host, header, config, launcher);
-    self->packets = -1;
+    self->packet_fd = -1;
     return self;
 }
 
 static void free_member(struct lone_member *self) {
     members_close(&self->members);
-    sys_close(&self->packets);
+    sys_close(&self->packet_fd);
     free(self);
 }
 
-int system_try(const struct trace_header *header, const struct system_config *config,
-               const struct probe_options *options, struct launcher *launcher) {
+int probe_run_command(const struct trace_header *header, const struct system_config *config,
+                      const struct probe_options *options, struct launcher *launcher) {
     struct lone_member *self = new_member(header, config, launcher);
     struct err_info info;
     if (self == NULL)
@@ -52,25 +52,25 @@ int system_try(const struct trace_header *header, const struct system_config *co
 
     const uint8_t id = options->node;
     struct process *process = &self->host.node[id].process;
-    const int64_t until_ns = sys_real_ns() + options->limit_ns;
-    const bool runs = members_make_shared(&self->members, &info) == ERR_NONE &&
-                      members_start(&self->members, id, &self->packets, &info) == ERR_NONE;
-    if (runs)
+    const int64_t until_ns = sys_real_ns() + options->timeout_ns;
+    const bool is_running = members_make_shared(&self->members, &info) == ERR_NONE &&
+                            members_start(&self->members, id, &self->packet_fd, &info) == ERR_NONE;
+    if (is_running)
         members_send(&self->members, id, text_temp("disk %" PRId64, options->disk_us));
 
-    while (runs && process->pid != 0 && sys_real_ns() < until_ns) {
+    while (is_running && process->pid != 0 && sys_real_ns() < until_ns) {
         (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
         process_reap(process);
     }
 
-    const int status = runs && process->pid == 0 ? process_shell_status(process->status) : -1;
-    if (runs && options->last_line != NULL)
+    const int status = is_running && process->pid == 0 ? process_shell_status(process->status) : -1;
+    if (is_running && options->last_line != NULL)
         process_last_stderr(process, options->last_line);
     free_member(self);
     return status;
 }
 
-enum err system_probe_clocks(struct launcher *launcher, struct err_info *info) {
+enum err probe_movable_clocks(struct launcher *launcher, struct err_info *info) {
     struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
     system_setup(&header)->movable_clocks = true;
     struct lone_member *self =
@@ -78,7 +78,7 @@ enum err system_probe_clocks(struct launcher *launcher, struct err_info *info) {
     if (self == NULL)
         return cluster_no_memory(info);
 
-    const enum err err = members_start(&self->members, 0, &self->packets, info);
+    const enum err err = members_start(&self->members, 0, &self->packet_fd, info);
     free_member(self);
     return err;
 }

@@ -19,7 +19,7 @@
 uint8_t query_node_named(const struct host *host, char *word) {
     word[strcspn(word, ":")] = '\0';
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
-        if (strcasecmp(word, header_name(&host->header, id).data) == 0 ||
+        if (strcasecmp(word, header_node_name(&host->header, id).data) == 0 ||
             text_equal(word, sandbox_address(id).data))
             return id;
     }
@@ -30,11 +30,11 @@ uint8_t query_node_named(const struct host *host, char *word) {
 struct node_set query_running(const struct host *host) {
     struct node_set set = SET_EMPTY;
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
-        if (ring_runs(&host->sim.ring, id))
+        if (network_is_running(&host->sim.network, id))
             set = set_with(set, id);
     }
 
-    return set_and(set, header_system_nodes(&host->header));
+    return set_intersect(set, header_system_nodes(&host->header));
 }
 
 struct node_set query_with_role(const struct host *host, const char *role) {
@@ -44,7 +44,7 @@ struct node_set query_with_role(const struct host *host, const char *role) {
             set = set_with(set, id);
     }
 
-    return set_and(set, query_running(host));
+    return set_intersect(set, query_running(host));
 }
 
 struct node_set query_leaders(const struct host *host) {
@@ -52,8 +52,8 @@ struct node_set query_leaders(const struct host *host) {
 }
 
 struct node_set query_without_role(const struct host *host) {
-    return set_or(query_with_role(host, ROLE_NAME_STARTING),
-                  query_with_role(host, ROLE_NAME_UNKNOWN));
+    return set_union(query_with_role(host, ROLE_NAME_STARTING),
+                     query_with_role(host, ROLE_NAME_UNKNOWN));
 }
 
 struct node_set query_distinct_leaders(const struct host *host) {
@@ -61,7 +61,7 @@ struct node_set query_distinct_leaders(const struct host *host) {
     if (!header_has_many_primaries(&host->header))
         return leaders;
 
-    const struct sides sides = leaders_sides(&host->sim.ring.cuts, &host->header.programs.kinds,
+    const struct sides sides = leaders_sides(&host->sim.network.cuts, &host->header.programs.kinds,
                                              query_running(host), leaders);
     return leaders_of_sides(&sides, leaders);
 }
@@ -71,22 +71,22 @@ struct node_set query_running_voters(const struct host *host, uint8_t leader) {
     const struct node_set view = host->node[leader].reported.view.voters;
     voters_init(&voters, host->header.elect.nodes,
                 set_is_empty(view) ? host->header.programs.voters : view);
-    voters_take_kinds(&voters, &host->header.programs.kinds);
+    voters_set_kinds(&voters, &host->header.programs.kinds);
     for (uint8_t id = 0; id < host->header.elect.nodes; id++)
-        voters_take_role(&voters, id, host->node[id].reported.role);
+        voters_set_role(&voters, id, host->node[id].reported.role);
 
-    return set_and(voters_now(&voters), query_running(host));
+    return set_intersect(voters_current(&voters), query_running(host));
 }
 
-bool query_add_phrase(const char *before, struct node_set who, const char *words,
-                      struct text *out) {
-    if (!set_is_empty(who))
-        text_addf(out, "%s%s %s %s", before, short_names(who).data,
-                  set_count(who) == 1 ? "is" : "are", words);
-    return !set_is_empty(who);
+bool query_describe_nodes(const char *prefix, struct node_set nodes, const char *state,
+                          struct text *out) {
+    if (!set_is_empty(nodes))
+        text_addf(out, "%s%s %s %s", prefix, short_names(nodes).data,
+                  set_count(nodes) == 1 ? "is" : "are", state);
+    return !set_is_empty(nodes);
 }
 
-bool query_add_lack_of_leader(const struct host *host, struct text *out) {
+bool query_describe_leader_problem(const struct host *host, struct text *out) {
     const struct node_set leaders = query_distinct_leaders(host);
     if (set_is_empty(leaders))
         text_add(out, "no node leads");
@@ -96,9 +96,9 @@ bool query_add_lack_of_leader(const struct host *host, struct text *out) {
     return set_count(leaders) != 1;
 }
 
-void query_add_log_end(const struct host *host, uint8_t id, struct text *out) {
-    struct text words = text_local(EVENT_TEXT_BYTES);
-    process_last_words(&host->node[id].process, &words);
-    if (words.length > 0)
-        text_addf(out, "; %s's log ends: %s", node_name(id), words.data);
+void query_append_log_tail(const struct host *host, uint8_t id, struct text *out) {
+    struct text tail = text_local(EVENT_TEXT_BYTES);
+    process_stderr_tail(&host->node[id].process, &tail);
+    if (tail.length > 0)
+        text_addf(out, "; %s's log ends: %s", node_name(id), tail.data);
 }

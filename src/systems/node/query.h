@@ -32,12 +32,13 @@ struct node_set query_distinct_leaders(const struct host *host);
 /* Returns the running nodes that have a vote, as far as the leader and the roles tell. */
 struct node_set query_running_voters(const struct host *host, uint8_t leader);
 
-/* Adds "A is WORDS" or "A and B are WORDS" after `before`.  Returns false, and adds nothing, if the
+/* Adds "A is WORDS" or "A and B are WORDS" after `prefix`.  Returns false, and adds nothing, if the
  * set is empty. */
-bool query_add_phrase(const char *before, struct node_set who, const char *words, struct text *out);
+bool query_describe_nodes(const char *prefix, struct node_set nodes, const char *state,
+                          struct text *out);
 
 /* Adds that no node leads, or that several do.  Returns false, and adds nothing, if one leads. */
-bool query_add_lack_of_leader(const struct host *host, struct text *out);
+bool query_describe_leader_problem(const struct host *host, struct text *out);
 
 /* Adds the last line of a member's log to a message, if there is one. */
-void query_add_log_end(const struct host *host, uint8_t id, struct text *out);
+void query_append_log_tail(const struct host *host, uint8_t id, struct text *out);

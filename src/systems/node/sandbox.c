@@ -71,9 +71,10 @@ const char *sandbox_advice(void) {
         return "allow it with `sudo sysctl kernel.unprivileged_userns_clone=1`";
 
     /* Docker and Podman leave these files.  A container cannot change the machine's setting. */
-    const bool contained =
+    const bool is_in_container =
         access("/.dockerenv", F_OK) == 0 || access("/run/.containerenv", F_OK) == 0;
-    if (!contained && is_set_to("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", '1'))
+    if (!is_in_container &&
+        is_set_to("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", '1'))
         return "allow it with `sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0`";
 
     return "start a container with `--privileged` (Kubernetes: `privileged: true`); elsewhere "
@@ -87,20 +88,20 @@ struct capabilities {
 
 /* Returns the capabilities of this process. */
 static struct capabilities capabilities(void) {
-    struct capabilities ours = { .header.version = _LINUX_CAPABILITY_VERSION_3 };
-    (void)syscall(SYS_capget, &ours.header, ours.data);
-    return ours;
+    struct capabilities caps = { .header.version = _LINUX_CAPABILITY_VERSION_3 };
+    (void)syscall(SYS_capget, &caps.header, caps.data);
+    return caps;
 }
 
 /* Lets the programs that we start inherit our capabilities in the sandbox.  keepalived, for
  * example, needs them to add an address. */
 static void pass_on_capabilities(void) {
-    struct capabilities ours = capabilities();
+    struct capabilities caps = capabilities();
     /* The 64 bits of each set are in two words.  Only an inheritable capability can be made
      * "ambient", which keeps it across exec. */
     for (int i = 0; i < 2; i++)
-        ours.data[i].inheritable = ours.data[i].permitted;
-    (void)syscall(SYS_capset, &ours.header, ours.data);
+        caps.data[i].inheritable = caps.data[i].permitted;
+    (void)syscall(SYS_capset, &caps.header, caps.data);
     for (int i = 0; i <= CAP_LAST_CAP; i++)
         (void)prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_RAISE, i, 0, 0);
 }
@@ -109,29 +110,29 @@ static void pass_on_capabilities(void) {
  * namespace encloses. */
 static void withhold_machine_capabilities(void) {
     static const int withheld[] = { CAP_SYS_TIME, CAP_SYS_MODULE, CAP_SYS_RAWIO, CAP_MKNOD };
-    struct capabilities ours = capabilities();
+    struct capabilities caps = capabilities();
     for (size_t i = 0; i < COUNT_OF(withheld); i++) {
         (void)prctl(PR_CAPBSET_DROP, withheld[i], 0, 0, 0);
-        ours.data[0].inheritable &= ~(1u << withheld[i]);
+        caps.data[0].inheritable &= ~(1u << withheld[i]);
     }
 
-    (void)syscall(SYS_capset, &ours.header, ours.data);
+    (void)syscall(SYS_capset, &caps.header, caps.data);
 }
 
 /* Moves this process into new namespaces.  An ordinary user needs a user namespace for that, in
  * which it keeps its own ids, or with `as_root` has 0 for them.  Root needs none, and would lose
  * access to other users' files in one. */
 static bool make_namespaces(bool as_root) {
-    const int spaces = CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC;
+    const int namespaces = CLONE_NEWNET | CLONE_NEWNS | CLONE_NEWPID | CLONE_NEWUTS | CLONE_NEWIPC;
     const unsigned needed = 1u << CAP_SYS_ADMIN | 1u << CAP_NET_ADMIN | 1u << CAP_NET_RAW;
     char user[32], group[32];
     if ((capabilities().data[0].effective & needed) == needed && (!as_root || geteuid() == 0))
-        return unshare(spaces) == 0;
+        return unshare(namespaces) == 0;
 
     /* Each map is "id inside, id outside, number of ids". */
     snprintf(user, sizeof user, "%u %u 1", as_root ? 0 : geteuid(), geteuid());
     snprintf(group, sizeof group, "%u %u 1", as_root ? 0 : getegid(), getegid());
-    if (unshare(CLONE_NEWUSER | spaces) != 0)
+    if (unshare(CLONE_NEWUSER | namespaces) != 0)
         return false;
 
     pass_on_capabilities();
@@ -141,12 +142,14 @@ static bool make_namespaces(bool as_root) {
 }
 
 bool sandbox_enter(pid_t opener) {
-    static const char *const spaces[] = { "user", "net", "uts", "ipc", "pid_for_children", "mnt" };
+    static const char *const namespaces[] = {
+        "user", "net", "uts", "ipc", "pid_for_children", "mnt"
+    };
     char path[64], folder[PATH_MAX];
     const bool has_folder = getcwd(folder, sizeof folder) != NULL;
 
-    for (size_t i = 0; i < COUNT_OF(spaces); i++) {
-        snprintf(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, spaces[i]);
+    for (size_t i = 0; i < COUNT_OF(namespaces); i++) {
+        snprintf(path, sizeof path, "/proc/%ld/ns/%s", (long)opener, namespaces[i]);
         const int fd = open(path, O_RDONLY | O_CLOEXEC);
         if (fd < 0)
             return false;
@@ -198,18 +201,18 @@ static bool make_interfaces(uint8_t node) {
     netlink_add(&request, IFLA_IFNAME, veth_peer, strlen(veth_peer) + 1);
     netlink_add(&request, IFLA_MTU, &mtu, sizeof mtu);
     for (size_t i = 0; i < COUNT_OF(nested); i++)
-        netlink_enclose(&request, nested[i]);
+        netlink_end_nested(&request, nested[i]);
 
     return netlink_send(&request);
 }
 
-/* Applies the ioctl `what` to the interface with this name.  `fd` is any socket. */
-static bool configure(int fd, const char *name, unsigned what, struct ifreq value) {
+/* Applies the ioctl `request` to the interface with this name.  `fd` is any socket. */
+static bool configure(int fd, const char *name, unsigned request, struct ifreq value) {
     text_copy(value.ifr_name, sizeof value.ifr_name, name);
-    return ioctl(fd, what, &value) == 0;
+    return ioctl(fd, request, &value) == 0;
 }
 
-static bool add_neighbour(int fd, uint8_t other) {
+static bool add_neighbor(int fd, uint8_t other) {
     struct arpreq entry = { .arp_pa = address(sandbox_address(other).data),
                             .arp_ha = hardware_address(other),
                             .arp_flags = ATF_COM | ATF_PERM };
@@ -219,12 +222,12 @@ static bool add_neighbour(int fd, uint8_t other) {
 
 /* Enters the Ethernet addresses of all other sandboxes for good.  ARP needs both directions, and so
  * would turn a one-way cut into a whole one. */
-static bool add_neighbours(int fd, uint8_t node, uint8_t nodes) {
-    bool good =
-        node >= nodes || (add_neighbour(fd, SANDBOX_OUTSIDE) && add_neighbour(fd, SANDBOX_APP));
-    for (uint8_t other = 0; good && other < nodes; other++)
-        good = other == node || add_neighbour(fd, other);
-    return good;
+static bool add_neighbors(int fd, uint8_t node, uint8_t nodes) {
+    bool ok =
+        node >= nodes || (add_neighbor(fd, SANDBOX_EXTERNAL) && add_neighbor(fd, SANDBOX_APP));
+    for (uint8_t other = 0; ok && other < nodes; other++)
+        ok = other == node || add_neighbor(fd, other);
+    return ok;
 }
 
 /* Brings the veth pair up, with its address and its neighbours.  `fd` is any socket. */
@@ -232,27 +235,27 @@ static bool configure_interfaces(int fd, uint8_t node, uint8_t nodes) {
     /* The kernel would leave checksums and segmentation to the hardware, and there is none. */
     static const uint32_t offloads[] = { ETHTOOL_STXCSUM, ETHTOOL_STSO, ETHTOOL_SGSO };
     /* The peer only carries frames, so it must not answer ARP. */
-    const struct ifreq own = { .ifr_addr = address(sandbox_address(node).data) },
+    const struct ifreq own_address = { .ifr_addr = address(sandbox_address(node).data) },
                        mask = { .ifr_addr = address("255.255.255.0") },
                        up = { .ifr_flags = IFF_UP | IFF_MULTICAST },
                        quiet = { .ifr_flags = IFF_UP | IFF_NOARP };
-    bool good = configure(fd, "lo", SIOCSIFFLAGS, up) &&
-                configure(fd, veth_peer, SIOCSIFFLAGS, quiet) &&
-                configure(fd, interface, SIOCSIFADDR, own) &&
-                configure(fd, interface, SIOCSIFNETMASK, mask) &&
-                configure(fd, interface, SIOCSIFFLAGS, up);
+    bool ok = configure(fd, "lo", SIOCSIFFLAGS, up) &&
+              configure(fd, veth_peer, SIOCSIFFLAGS, quiet) &&
+              configure(fd, interface, SIOCSIFADDR, own_address) &&
+              configure(fd, interface, SIOCSIFNETMASK, mask) &&
+              configure(fd, interface, SIOCSIFFLAGS, up);
 
-    for (size_t i = 0; good && i < COUNT_OF(offloads); i++) {
+    for (size_t i = 0; ok && i < COUNT_OF(offloads); i++) {
         struct ethtool_value off = { .cmd = offloads[i] };
-        good = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
+        ok = configure(fd, interface, SIOCETHTOOL, (struct ifreq){ .ifr_data = (char *)&off });
     }
 
-    return good && add_neighbours(fd, node, nodes);
+    return ok && add_neighbors(fd, node, nodes);
 }
 
-bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],
+bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],
                         struct ethernet_frame *out) {
-    const ssize_t length = recv(packets, buffer, SANDBOX_FRAME_BYTES, 0);
+    const ssize_t length = recv(packet_fd, buffer, SANDBOX_FRAME_BYTES, 0);
     if (length < ETH_HLEN)
         return false;
 
@@ -260,15 +263,15 @@ bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],
     return true;
 }
 
-void sandbox_write_frame(int packets, struct ethernet_frame frame) {
-    if (packets >= 0)
-        (void)send(packets, frame.data, frame.length, 0);
+void sandbox_write_frame(int packet_fd, struct ethernet_frame frame) {
+    if (packet_fd >= 0)
+        (void)send(packet_fd, frame.data, frame.length, 0);
 }
 
 /* Moves on from our new network namespace to one that has a hash table of TCP connections to itself
  * (Linux 6.1), which only the namespace before it can arrange.  Otherwise each read of
  * /proc/net/tcp walks through the machine's table, for milliseconds.  A failure changes nothing. */
-static void get_own_tcp_table(void) {
+static void use_private_tcp_table(void) {
     if (write_file("/proc/sys/net/ipv4/tcp_child_ehash_entries", "16384"))
         (void)unshare(CLONE_NEWNET);
 }
@@ -284,54 +287,54 @@ static int open_network(uint8_t node, uint8_t nodes) {
     const struct sockaddr_ll peer = { .sll_family = AF_PACKET,
                                       .sll_protocol = htons(ETH_P_ALL),
                                       .sll_ifindex = (int)if_nametoindex(veth_peer) };
-    const int packets = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (packets < 0 || bind(packets, (const struct sockaddr *)&peer, sizeof peer) != 0)
+    const int packet_fd = socket(AF_PACKET, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    if (packet_fd < 0 || bind(packet_fd, (const struct sockaddr *)&peer, sizeof peer) != 0)
         return -1;
 
     /* Ask for a buffer of 4 MB, so that a burst of frames is not dropped. */
-    (void)setsockopt(packets, SOL_SOCKET, SO_RCVBUF, &(int){ 4 << 20 }, sizeof(int));
-    return packets;
+    (void)setsockopt(packet_fd, SOL_SOCKET, SO_RCVBUF, &(int){ 4 << 20 }, sizeof(int));
+    return packet_fd;
 }
 
 int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *info) {
-    const char *help = sandbox_advice();
+    const char *advice = sandbox_advice();
     /* Private mounts keep what we mount later from showing outside the sandbox. */
     const bool made =
         make_namespaces(as_root) && mount("none", "/", NULL, MS_REC | MS_PRIVATE, NULL) == 0;
     if (made) {
         withhold_machine_capabilities();
-        get_own_tcp_table();
+        use_private_tcp_table();
     }
 
-    const int packets = made ? open_network(node, nodes) : -1;
-    if (packets >= 0)
-        return packets;
+    const int packet_fd = made ? open_network(node, nodes) : -1;
+    if (packet_fd >= 0)
+        return packet_fd;
     /* The kernel says EOPNOTSUPP if it does not know veth, and ENOSPC at a limit of namespaces. */
     if (errno == EOPNOTSUPP)
-        help = "load its driver with `sudo modprobe veth`";
+        advice = "load its driver with `sudo modprobe veth`";
 
-    err_info_describe(info, "cannot give a node its own network (%s): %s",
-                      errno == ENOSPC ? "no namespace left" : strerror(errno), help);
+    err_info_set(info, "cannot give a node its own network (%s): %s",
+                 errno == ENOSPC ? "no namespace left" : strerror(errno), advice);
     return -1;
 }
 
-bool sandbox_set_carrier(int packets, bool has_carrier) {
+bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
     /* One end of a veth pair has a carrier while the other is up.  An ioctl acts in the network of
      * its socket, and whoever has made a user namespace has all rights in it, also from outside. */
     const struct ifreq peer = { .ifr_flags = (short)(IFF_NOARP | (has_carrier ? IFF_UP : 0)) };
-    return configure(packets, veth_peer, SIOCSIFFLAGS, peer);
+    return configure(packet_fd, veth_peer, SIOCSIFFLAGS, peer);
 }
 
-bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up) {
+bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t nodes, bool is_up) {
     const struct ifreq none = { .ifr_addr = address("0.0.0.0") };
     if (is_up)
-        return configure_interfaces(packets, node, nodes);
+        return configure_interfaces(packet_fd, node, nodes);
 
     /* Each request removes the first address, and a second one may then take its place. */
-    bool good = configure(packets, interface, SIOCSIFFLAGS, (struct ifreq){ .ifr_flags = 0 });
-    while (good && configure(packets, interface, SIOCGIFADDR, none))
-        good = configure(packets, interface, SIOCSIFADDR, none);
-    return good;
+    bool ok = configure(packet_fd, interface, SIOCSIFFLAGS, (struct ifreq){ .ifr_flags = 0 });
+    while (ok && configure(packet_fd, interface, SIOCGIFADDR, none))
+        ok = configure(packet_fd, interface, SIOCSIFADDR, none);
+    return ok;
 }
 
 bool sandbox_allow_low_ports(void) {
@@ -387,22 +390,22 @@ static bool add_store_route(uint8_t node, uint8_t store) {
     return netlink_send(&request);
 }
 
-bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports) {
+bool sandbox_route_to_store(uint8_t node, uint8_t store, const char *name, const char *ports) {
     (void)write_file("/run/hosts", text_temp("%s store %s\n", sandbox_address(store).data, name));
 
     /* The table of local addresses comes before all rules, unless it is moved. */
-    bool good = sandbox_allow_localhost() && add_store_route(node, store) &&
-                change_rule(RTM_NEWRULE, LOCAL_PRIORITY, RT_TABLE_LOCAL, 0) &&
-                change_rule(RTM_DELRULE, 0, RT_TABLE_LOCAL, 0);
+    bool ok = sandbox_allow_localhost() && add_store_route(node, store) &&
+              change_rule(RTM_NEWRULE, LOCAL_PRIORITY, RT_TABLE_LOCAL, 0) &&
+              change_rule(RTM_DELRULE, 0, RT_TABLE_LOCAL, 0);
 
-    for (const char *at = ports; good && *at != '\0'; at += strcspn(at, " ")) {
+    for (const char *at = ports; ok && *at != '\0'; at += strcspn(at, " ")) {
         char *end;
         const uint16_t port = (uint16_t)strtoul(at, &end, 10);
-        good = port == 0 || change_rule(RTM_NEWRULE, STORE_PRIORITY, STORE_TABLE, port);
+        ok = port == 0 || change_rule(RTM_NEWRULE, STORE_PRIORITY, STORE_TABLE, port);
         at = end + strspn(end, " ");
     }
 
-    return good;
+    return ok;
 }
 
 /* Deletes the rule of each port that has a listener for 127.0.0.1 in this table of /proc. */
@@ -432,7 +435,7 @@ static void release_ports_in(const char *table) {
     fclose(file);
 }
 
-void sandbox_prefer_own_listeners(void) {
+void sandbox_prefer_local_listeners(void) {
     release_ports_in("/proc/net/tcp");
     release_ports_in("/proc/net/tcp6");
 }
@@ -444,42 +447,42 @@ static bool write_hosts(uint8_t nodes, const char *names) {
     text_add(&lines, "127.0.0.1 localhost\n");
     for (uint8_t node = 0; node < nodes; node++)
         text_addf(&lines, "%s %s\n", sandbox_address(node).data, node_names_at(names, node).data);
-    text_addf(&lines, "%s " OUTSIDE_NAME "\n", sandbox_address(SANDBOX_OUTSIDE).data);
+    text_addf(&lines, "%s " EXTERNAL_CLIENT_NAME "\n", sandbox_address(SANDBOX_EXTERNAL).data);
     text_addf(&lines, "%s " APP_NAME "\n", sandbox_address(SANDBOX_APP).data);
     return write_file("/run/hosts", lines.data);
 }
 
-bool sandbox_name_hosts(uint8_t node, uint8_t nodes, const char *names) {
-    const struct short_text own = node_names_at(names, node < nodes ? node : 0);
-    const char *name = node == SANDBOX_OUTSIDE ? OUTSIDE_NAME
-                       : node == SANDBOX_APP   ? APP_NAME
-                                               : own.data;
+bool sandbox_set_host_names(uint8_t node, uint8_t nodes, const char *names) {
+    const struct short_text node_host_name = node_names_at(names, node < nodes ? node : 0);
+    const char *name = node == SANDBOX_EXTERNAL ? EXTERNAL_CLIENT_NAME
+                       : node == SANDBOX_APP    ? APP_NAME
+                                                : node_host_name.data;
     return write_hosts(nodes, names) &&
            mount("/run/hosts", "/etc/hosts", NULL, MS_BIND, NULL) == 0 &&
            sethostname(name, strlen(name)) == 0;
 }
 #else
-bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],
+bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],
                         struct ethernet_frame *out) {
-    (void)packets;
+    (void)packet_fd;
     (void)buffer;
     (void)out;
     return false;
 }
 
-void sandbox_write_frame(int packets, struct ethernet_frame frame) {
-    (void)packets;
+void sandbox_write_frame(int packet_fd, struct ethernet_frame frame) {
+    (void)packet_fd;
     (void)frame;
 }
 
-bool sandbox_set_carrier(int packets, bool has_carrier) {
-    (void)packets;
+bool sandbox_set_carrier(int packet_fd, bool has_carrier) {
+    (void)packet_fd;
     (void)has_carrier;
     return false;
 }
 
-bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up) {
-    (void)packets;
+bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t nodes, bool is_up) {
+    (void)packet_fd;
     (void)node;
     (void)nodes;
     (void)is_up;

@@ -15,7 +15,7 @@
 #include "core/base/text.h"
 
 enum { SANDBOX_MTU_BYTES = 9000 }; /* most messages are one packet */
-enum { SANDBOX_OUTSIDE = 99 };     /* in the place of a node: the outside client, at 100 */
+enum { SANDBOX_EXTERNAL = 99 };    /* in the place of a node: the outside client, at 100 */
 enum { SANDBOX_APP = 100 };        /* likewise the user's application */
 
 enum { SANDBOX_FRAME_BYTES = 14 + SANDBOX_MTU_BYTES }; /* with the Ethernet header */
@@ -25,19 +25,19 @@ struct ethernet_frame {
     size_t length;
 };
 
-/* Returns the IP address of a node, such as 10.77.0.1 for A, or of SANDBOX_OUTSIDE.  Its last
+/* Returns the IP address of a node, such as 10.77.0.1 for A, or of SANDBOX_EXTERNAL.  Its last
  * number also ends the hardware address. */
 struct short_text sandbox_address(uint8_t node);
 
 /* Takes the next frame that a sandbox has sent from its packet socket.  False: there is none. */
-bool sandbox_read_frame(int packets, uint8_t buffer[static SANDBOX_FRAME_BYTES],
+bool sandbox_read_frame(int packet_fd, uint8_t buffer[static SANDBOX_FRAME_BYTES],
                         struct ethernet_frame *out);
 /* Hands it a frame.  If its buffer is full the frame is dropped, as on real hardware. */
-void sandbox_write_frame(int packets, struct ethernet_frame frame);
+void sandbox_write_frame(int packet_fd, struct ethernet_frame frame);
 
 /* Does a switch hand this Ethernet frame to the node?  It floods all but those for the hardware
  * address of a sandbox. */
-static inline bool sandbox_is_for(const uint8_t *frame, uint8_t node) {
+static inline bool sandbox_frame_is_for(const uint8_t *frame, uint8_t node) {
     return memcmp(frame, "\2\0\0\0\0", 5) != 0 || frame[5] == node + 1;
 }
 
@@ -48,24 +48,24 @@ int sandbox_open(uint8_t node, uint8_t nodes, bool as_root, struct err_info *inf
 /* Returns advice for when the kernel refuses a sandbox.  It is best before making one: a new
  * namespace shows other settings. */
 const char *sandbox_advice(void);
-/* For that first process, after mounts_make(): sets the host name and /etc/hosts by the value of
+/* For that first process, after mounts_setup(): sets the host name and /etc/hosts by the value of
  * --names.  False: errno. */
-bool sandbox_name_hosts(uint8_t node, uint8_t nodes, const char *names);
+bool sandbox_set_host_names(uint8_t node, uint8_t nodes, const char *names);
 /* Lets any user of the sandbox listen on any port, as a proxy does on 80 or 443.  False: errno. */
 bool sandbox_allow_low_ports(void);
 /* For a node of a store: lets it take packets that copies send to 127.0.0.1.  This and the next
- * come after sandbox_name_hosts().  False: errno. */
+ * come after sandbox_set_host_names().  False: errno. */
 bool sandbox_allow_localhost(void);
 /* For a copy of a service: the host names `store` and `name` (may be "") are the node `store`, and
  * so is 127.0.0.1 for TCP to these ports, a list such as "6379=redis 26379=redis". */
-bool sandbox_reach_store(uint8_t node, uint8_t store, const char *name, const char *ports);
+bool sandbox_route_to_store(uint8_t node, uint8_t store, const char *name, const char *ports);
 /* Takes that back, for good, for each port on which a process of this sandbox now listens. */
-void sandbox_prefer_own_listeners(void);
-/* From outside a sandbox: takes the carrier of its interface away, or gives it back.  `packets` is
- * its packet socket.  Addresses, routes and permanent ARP entries stay.  False: errno. */
-bool sandbox_set_carrier(int packets, bool has_carrier);
+void sandbox_prefer_local_listeners(void);
+/* From outside a sandbox: takes the carrier of its interface away, or gives it back.  `packet_fd`
+ * is its packet socket.  Addresses, routes and permanent ARP entries stay.  False: errno. */
+bool sandbox_set_carrier(int packet_fd, bool has_carrier);
 /* Likewise takes it down and removes all its addresses, or brings it up as it was at first. */
-bool sandbox_set_interface(int packets, uint8_t node, uint8_t nodes, bool is_up);
+bool sandbox_set_interface(int packet_fd, uint8_t node, uint8_t nodes, bool is_up);
 /* Joins the sandbox that this process has opened; children are processes there.  False: errno.  It
  * keeps the working folder if that exists there. */
 bool sandbox_enter(pid_t opener);

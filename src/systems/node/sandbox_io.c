@@ -11,40 +11,41 @@
 
 #include "core/base/error.h"
 
-bool inside_next_line(struct process *io, struct text *out) {
+bool sandbox_io_read_line(struct process *io, struct text *out) {
     const char *line;
     size_t length;
     if (process_read_line(io, &line, &length) != PROCESS_LINE)
         return false;
 
-    *out = text_in(out->data, out->bytes);
+    *out = text_init(out->data, out->capacity);
     text_add_n(out, line, length);
     return true;
 }
 
-void inside_put_line(int fd, const char *word, const char *rest) {
+void sandbox_io_write_line(int fd, const char *prefix, const char *rest) {
     char line[600];
-    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%.90s%.500s\n", word, rest));
+    (void)!write(fd, line, (size_t)snprintf(line, sizeof line, "%.90s%.500s\n", prefix, rest));
 }
 
-void inside_report(const char *word, const char *rest) {
-    inside_put_line(STDOUT_FILENO, word, rest);
+void sandbox_io_report(const char *prefix, const char *rest) {
+    sandbox_io_write_line(STDOUT_FILENO, prefix, rest);
 }
 
-void inside_report_impact(enum impact impact, uint64_t count) {
+void sandbox_io_report_impact(enum impact impact, uint64_t count) {
     if (count > 0)
-        inside_report("impact ", text_temp("%s %" PRIu64, impact_names[impact], count));
+        sandbox_io_report("impact ", text_temp("%s %" PRIu64, impact_names[impact], count));
 }
 
-void inside_fail(const char *what, const char *why) {
-    inside_put_line(STDERR_FILENO, what, why);
+void sandbox_io_fail(const char *context, const char *reason) {
+    sandbox_io_write_line(STDERR_FILENO, context, reason);
     _exit(EXIT_ENVIRONMENT);
 }
 
-void inside_run_shell(const char *command, const char *verb, int input, int output, int errors) {
+void sandbox_io_exec_shell(const char *command, const char *verb, int input, int output,
+                           int errors) {
     (void)dup2(input >= 0 ? input : open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
     (void)dup2(output, STDOUT_FILENO);
     (void)dup2(errors, STDERR_FILENO);
     execl("/bin/sh", "sh", "-c", command, "sh", verb, (char *)NULL);
-    inside_fail("cannot start a shell: ", strerror(errno));
+    sandbox_io_fail("cannot start a shell: ", strerror(errno));
 }

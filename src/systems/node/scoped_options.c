@@ -61,7 +61,7 @@ void scoped_options_add_common(const char *options, struct text *out) {
     }
 }
 
-void scoped_options_add_of_node(const char *options, uint8_t node, struct text *out) {
+void scoped_options_add_for_node(const char *options, uint8_t node, struct text *out) {
     for (struct word word = { .end = options }; next_word(&word);) {
         if (memchr(word.scope, 'A' + node, (size_t)(word.option - word.scope)) != NULL)
             add_word(&word, out);
@@ -75,7 +75,7 @@ static bool has_value(const struct word *self) {
 }
 
 /* In `C:--priority 0` the value would go to all nodes. */
-static bool loses_value(const struct word *self) {
+static bool has_detached_value(const struct word *self) {
     struct word next = *self;
     if (has_value(self) || !next_word(&next) || next.option != next.scope)
         return false;
@@ -85,7 +85,7 @@ static bool loses_value(const struct word *self) {
 
 /* Returns what is wrong with a word that has a scope, or NULL. */
 static const char *check_word(const struct word *self, struct node_set nodes) {
-    if (self->option == self->end || loses_value(self))
+    if (self->option == self->end || has_detached_value(self))
         return "scope, name and value must be one word, as in C:NAME=VALUE";
     if (skip_scope(self->option) != self->option)
         return "an option has only one scope";
@@ -116,14 +116,14 @@ static bool next_option(struct word *self, struct text *name) {
         return false;
 
     const char *begin = self->option + strspn(self->option, "-");
-    *name = text_in(name->data, name->bytes);
+    *name = text_init(name->data, name->capacity);
     text_add_n(name, begin, strcspn(begin, "= '\""));
 
-    bool lacks_value = !has_value(self);
-    for (struct word next = *self; next_word(&next); lacks_value = false) {
+    bool needs_value = !has_value(self);
+    for (struct word next = *self; next_word(&next); needs_value = false) {
         const size_t length = (size_t)(next.end - next.option);
-        if (text_starts(next.option, "--") || memchr(next.option, '=', length) != NULL ||
-            (!lacks_value && strspn(next.option, "0123456789") < length))
+        if (text_starts_with(next.option, "--") || memchr(next.option, '=', length) != NULL ||
+            (!needs_value && strspn(next.option, "0123456789") < length))
             break;
         self->end = next.end;
     }
@@ -141,7 +141,7 @@ static bool scopes_collide(const struct word *one, const struct word *other) {
     return one->scope == one->option && other->scope == other->option;
 }
 
-enum err scoped_options_check_repeats(const char *options, struct err_info *info) {
+enum err scoped_options_check_duplicates(const char *options, struct err_info *info) {
     struct text name = text_local(200), later_name = text_local(200);
     for (struct word word = { .end = options }; next_option(&word, &name);) {
         for (struct word later = word; next_option(&later, &later_name);) {

@@ -14,9 +14,9 @@
 enum err scoped_options_check(const char *options, struct node_set nodes, struct err_info *info);
 
 /* Returns ERR_USAGE if a name is given twice without a scope, or twice for the same node. */
-enum err scoped_options_check_repeats(const char *options, struct err_info *info);
+enum err scoped_options_check_duplicates(const char *options, struct err_info *info);
 
 /* These add words, each after a blank and without its scope: those that have none, and those of a
  * node. */
 void scoped_options_add_common(const char *options, struct text *out);
-void scoped_options_add_of_node(const char *options, uint8_t node, struct text *out);
+void scoped_options_add_for_node(const char *options, uint8_t node, struct text *out);

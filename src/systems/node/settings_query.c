@@ -19,31 +19,32 @@
 
 static const char request[] = SUPERVISOR_PREFIX "settings";
 
-static void ask(struct host *host, struct node_set nodes) {
+static void send_query(struct host *host, struct node_set nodes) {
     while (!set_is_empty(nodes))
         (void)process_write_line(&host->node[set_pop(&nodes)].process, request, strlen(request));
 }
 
 static void give_up(struct settings_query *self, struct host *host, struct node_set nodes,
-                    const char *why) {
-    self->awaited = set_minus(self->awaited, nodes);
+                    const char *reason) {
+    self->pending = set_minus(self->pending, nodes);
     if (!set_is_empty(nodes))
-        ring_note(&host->sim.ring, NOTE_WARNING,
-                  text_temp("the settings of %s are unknown: %s", short_names(nodes).data, why));
+        network_note(
+            &host->sim.network, NOTE_WARNING,
+            text_temp("the settings of %s are unknown: %s", short_names(nodes).data, reason));
 }
 
 bool settings_query_tick(struct settings_query *self, struct host *host) {
-    const int64_t now_us = host->sim.ring.now_us;
-    if (!self->has_begun && system_setup(&host->header)->tells_settings) {
+    const int64_t now_us = host->sim.network.now_us;
+    if (!self->has_begun && system_setup(&host->header)->reports_settings) {
         self->has_begun = true;
-        self->until_us = now_us + header_start_us(&host->header);
-        self->awaited = query_running(host);
-        ask(host, self->awaited);
+        self->deadline_us = now_us + header_startup_timeout_us(&host->header);
+        self->pending = query_running(host);
+        send_query(host, self->pending);
     }
 
-    const struct node_set can_answer = now_us < self->until_us ? query_running(host) : SET_EMPTY;
-    give_up(self, host, set_minus(self->awaited, can_answer), "there is no answer");
-    return set_is_empty(self->awaited);
+    const struct node_set can_reply = now_us < self->deadline_us ? query_running(host) : SET_EMPTY;
+    give_up(self, host, set_minus(self->pending, can_reply), "there is no answer");
+    return set_is_empty(self->pending);
 }
 
 void settings_query_restart(struct settings_query *self, const struct host *host, uint8_t node) {
@@ -53,49 +54,50 @@ void settings_query_restart(struct settings_query *self, const struct host *host
 
 void settings_query_refresh(struct settings_query *self, struct host *host) {
     const struct node_set with_role = set_minus(query_running(host), query_without_role(host));
-    ask(host, set_minus(set_and(self->stale, with_role), self->awaited));
+    send_query(host, set_minus(set_intersect(self->stale, with_role), self->pending));
     self->stale = set_minus(self->stale, with_role);
 }
 
-static void emit(struct ring *ring, uint8_t node, enum system_event_kind kind,
-                 enum setting_source source, const char *words) {
+static void emit(struct network *ring, uint8_t node, enum system_event_kind kind,
+                 enum setting_source source, const char *value) {
     /* A value that is cut must not look like a whole one. */
     struct text text = text_local(EVENT_TEXT_BYTES - sizeof "...");
-    text_addf(&text, "%s", words);
+    text_addf(&text, "%s", value);
 
     struct event event;
     system_event_make(&event, ring->now_us, kind, node);
     system_event(&event)->setting_source = (uint8_t)source;
-    text_format(event.own_text, sizeof event.own_text, "%s%s", text.data, text.cut ? "..." : "");
-    ring_emit(ring, &event);
+    text_format(event.custom_text, sizeof event.custom_text, "%s%s", text.data,
+                text.truncated ? "..." : "");
+    network_emit(ring, &event);
 }
 
 /* Takes "version TEXT" or "SOURCE NAME=VALUE".  After a node's first answer, only its
  * version and its failover time count, which an upgrade can change. */
-static void take_output(const struct settings_query *self, struct ring *ring, uint8_t node,
-                        const char *line) {
-    if (text_starts(line, "version "))
-        emit(ring, node, SYSTEM_EVENT_VERSION, SOURCE_READ, line + strlen("version "));
+static void handle_output(const struct settings_query *self, struct network *ring, uint8_t node,
+                          const char *line) {
+    if (text_starts_with(line, "version "))
+        emit(ring, node, SYSTEM_EVENT_VERSION, SOURCE_REPORTED, line + strlen("version "));
 
     for (enum setting_source source = 0; source < SETTING_SOURCES; source++) {
-        const char *prefix = text_temp("%s ", setting_source_words[source]);
-        if (text_starts(line, prefix) && strchr(line, '=') != NULL &&
-            (source == SOURCE_DERIVED || set_has(self->awaited, node)))
+        const char *prefix = text_temp("%s ", setting_source_names[source]);
+        if (text_starts_with(line, prefix) && strchr(line, '=') != NULL &&
+            (source == SOURCE_DERIVED || set_has(self->pending, node)))
             emit(ring, node, SYSTEM_EVENT_SETTING, source, line + strlen(prefix));
     }
 }
 
-bool settings_query_take_line(struct settings_query *self, struct host *host, uint8_t node,
-                              const char *line) {
-    if (!text_starts(line, request))
+bool settings_query_handle_line(struct settings_query *self, struct host *host, uint8_t node,
+                                const char *line) {
+    if (!text_starts_with(line, request))
         return false;
 
-    const char *answer = line + strlen(request);
-    if (text_starts(answer, " line "))
-        take_output(self, &host->sim.ring, node, answer + strlen(" line "));
-    else if (text_starts(answer, " failed "))
-        give_up(self, host, set_of(node), answer + strlen(" failed "));
+    const char *reply = line + strlen(request);
+    if (text_starts_with(reply, " line "))
+        handle_output(self, &host->sim.network, node, reply + strlen(" line "));
+    else if (text_starts_with(reply, " failed "))
+        give_up(self, host, set_of(node), reply + strlen(" failed "));
     else
-        self->awaited = set_without(self->awaited, node);
+        self->pending = set_without(self->pending, node);
     return true;
 }

@@ -11,8 +11,8 @@
 /* Initialize it with zeroes. */
 struct settings_query {
     bool has_begun;
-    int64_t until_us;        /* the first answers are awaited until then */
-    struct node_set awaited; /* their first answer is missing */
+    int64_t deadline_us;     /* the first answers are awaited until then */
+    struct node_set pending; /* their first answer is missing */
     struct node_set stale;   /* they have restarted, and may run another version now */
 };
 
@@ -24,5 +24,5 @@ void settings_query_restart(struct settings_query *self, const struct host *host
 /* Asks those restarted nodes that have a role by now. */
 void settings_query_refresh(struct settings_query *self, struct host *host);
 /* Takes a line from a member.  Returns false if it is no answer to this. */
-bool settings_query_take_line(struct settings_query *self, struct host *host, uint8_t node,
-                              const char *line);
+bool settings_query_handle_line(struct settings_query *self, struct host *host, uint8_t node,
+                                const char *line);

@@ -33,8 +33,8 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
         .workload = workload,
         .service = service,
         .application.host = host,
-        .limit_us = header_start_us(header),
-        .owes_switchover = system_setup(header)->moves_first_leader,
+        .deadline_us = header_startup_timeout_us(header),
+        .is_switchover_pending = system_setup(header)->moves_first_leader,
     };
 
     /* While the copies of a service start, the leader of their store has time to prove itself. */
@@ -43,28 +43,29 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
                                                : header->elect.timers.vote_timeout_us);
 }
 
-bool startup_take_line(struct startup *self, uint8_t id, const char *line) {
-    return settings_query_take_line(&self->settings, self->host, id, line) ||
-           state_failure_take_line(&self->state_failure[id], line);
+bool startup_handle_line(struct startup *self, uint8_t id, const char *line) {
+    return settings_query_handle_line(&self->settings, self->host, id, line) ||
+           state_failure_handle_line(&self->state_failure[id], line);
 }
 
-void startup_follow_leader(struct startup *self) {
+void startup_track_leader(struct startup *self) {
     const struct node_set leaders = query_leaders(self->host);
     if (header_has_many_primaries(&self->host->header)) {
         /* Primaries that join the first one do not end its time. */
         const uint8_t first = self->first_leader.node;
-        first_leader_see(&self->first_leader, set_has(leaders, first) ? first : set_first(leaders),
-                         TERM_NONE, self->host->sim.ring.now_us);
+        first_leader_observe(&self->first_leader,
+                             set_has(leaders, first) ? first : set_first(leaders), TERM_NONE,
+                             self->host->sim.network.now_us);
         return;
     }
 
     const uint8_t leader = set_count(leaders) == 1 ? set_first(leaders) : NODE_NONE;
     const uint32_t term = leader != NODE_NONE ? self->host->node[leader].reported.term : TERM_NONE;
-    first_leader_see(&self->first_leader, leader, term, self->host->sim.ring.now_us);
+    first_leader_observe(&self->first_leader, leader, term, self->host->sim.network.now_us);
 }
 
-void startup_drop_limit(struct startup *self) {
-    self->limit_us = TIME_NEVER;
+void startup_cancel_deadline(struct startup *self) {
+    self->deadline_us = TIME_NEVER;
 }
 
 static bool has_store(const struct startup *self) {
@@ -75,8 +76,8 @@ static bool has_roles_by_work(const struct startup *self) {
     return system_setup(&self->host->header)->has_roles_by_work;
 }
 
-bool startup_is_under_way(const struct startup *self) {
-    return !self->is_ready && self->limit_us != TIME_NEVER;
+bool startup_is_in_progress(const struct startup *self) {
+    return !self->is_ready && self->deadline_us != TIME_NEVER;
 }
 
 /* Has the cluster a leader that has lasted, and has every running member a role? */
@@ -86,16 +87,16 @@ static bool has_formed(const struct startup *self) {
         return true;
 
     return set_is_empty(query_without_role(self->host)) &&
-           first_leader_has_lasted(&self->first_leader, self->host->sim.ring.now_us);
+           first_leader_is_stable(&self->first_leader, self->host->sim.network.now_us);
 }
 
 /* ---- what holds it up ---- */
 
 /* Returns the first member without a role of whose `state` command this holds, or NODE_NONE. */
 static uint8_t first_failing(const struct startup *self,
-                             bool (*holds)(const struct state_failure *failure)) {
+                             bool (*predicate)(const struct state_failure *failure)) {
     for (uint8_t id = 0; id < self->host->header.elect.nodes; id++) {
-        if (set_has(query_without_role(self->host), id) && holds(&self->state_failure[id]))
+        if (set_has(query_without_role(self->host), id) && predicate(&self->state_failure[id]))
             return id;
     }
 
@@ -103,8 +104,8 @@ static uint8_t first_failing(const struct startup *self,
 }
 
 /* Is the start held up by a `state` command that is broken? */
-static bool state_crashes(const struct startup *self) {
-    return !actions_delay_start(self->actions) &&
+static bool is_state_command_broken(const struct startup *self) {
+    return !actions_has_pending_setup(self->actions) &&
            first_failing(self, state_failure_is_crash) != NODE_NONE;
 }
 
@@ -112,35 +113,37 @@ static bool state_crashes(const struct startup *self) {
  * may say more, or NODE_NONE. */
 static uint8_t describe_system(const struct startup *self, bool has_begun, struct text *out) {
     const struct first_leader *first = &self->first_leader;
-    if (actions_delay_start(self->actions))
+    if (actions_has_pending_setup(self->actions))
         return actions_describe_start(self->actions, out);
 
-    const bool some_start = query_add_phrase("", query_with_role(self->host, ROLE_NAME_STARTING),
-                                             "still `starting`", out);
-    query_add_phrase(some_start ? ", and " : "", query_with_role(self->host, ROLE_NAME_UNKNOWN),
-                     "not answering `state`", out);
+    const bool has_starting_nodes = query_describe_nodes(
+        "", query_with_role(self->host, ROLE_NAME_STARTING), "still `starting`", out);
+    query_describe_nodes(has_starting_nodes ? ", and " : "",
+                         query_with_role(self->host, ROLE_NAME_UNKNOWN), "not answering `state`",
+                         out);
 
-    const uint8_t failing =
-        first_failing(self, state_crashes(self) ? state_failure_is_crash : state_failure_repeats);
+    const uint8_t failing = first_failing(
+        self, is_state_command_broken(self) ? state_failure_is_crash : state_failure_is_repeated);
     if (failing != NODE_NONE)
-        text_addf(out, "; %s's `state` %s", node_name(failing), self->state_failure[failing].how);
-    if (state_crashes(self))
+        text_addf(out, "; %s's `state` %s", node_name(failing),
+                  self->state_failure[failing].description);
+    if (is_state_command_broken(self))
         return NODE_NONE;
     if (!set_is_empty(query_without_role(self->host)))
         return set_first(query_without_role(self->host));
 
-    if (self->owes_switchover && self->switchover_until_us != 0) {
+    if (self->is_switchover_pending && self->switchover_deadline_us != 0) {
         text_add(out, "the switchover that moves its first leader has not ended");
         return NODE_NONE;
     }
 
-    if (!set_is_empty(self->settings.awaited)) {
-        text_addf(out, "the settings of %s are missing", short_names(self->settings.awaited).data);
-        return set_first(self->settings.awaited);
+    if (!set_is_empty(self->settings.pending)) {
+        text_addf(out, "the settings of %s are missing", short_names(self->settings.pending).data);
+        return set_first(self->settings.pending);
     }
 
     if (has_formed(self) && workload_has_started(self->workload) &&
-        self->application.stage != APPLICATION_UNWANTED) {
+        self->application.stage != APPLICATION_NOT_REQUESTED) {
         application_describe_start(&self->application, out);
         return NODE_NONE;
     }
@@ -148,12 +151,12 @@ static uint8_t describe_system(const struct startup *self, bool has_begun, struc
     if (has_formed(self))
         return workload_describe_start(self->workload, out);
 
-    if (first_leader_flaps(first)) {
+    if (first_leader_is_flapping(first)) {
         text_addf(out, "its leader keeps changing (%d times so far; one must last %s)",
-                  first->ended, short_seconds(first->needs_us).data);
-    } else if (!query_add_lack_of_leader(self->host, out)) {
+                  first->flap_count, short_seconds(first->required_us).data);
+    } else if (!query_describe_leader_problem(self->host, out)) {
         text_addf(out, "%s leads, and must last %s", node_name(first->node),
-                  short_seconds(first->needs_us).data);
+                  short_seconds(first->required_us).data);
     } else if (has_begun && set_is_empty(query_leaders(self->host))) {
         for (uint8_t id = 0; id < self->host->header.elect.nodes; id++)
             text_addf(out, "%s%s %s", id > 0 ? ", " : " (", node_name(id),
@@ -167,16 +170,16 @@ static uint8_t describe_system(const struct startup *self, bool has_begun, struc
 static void describe_with_log(const struct startup *self, struct text *out) {
     const uint8_t suspect = describe_system(self, true, out);
     if (suspect != NODE_NONE)
-        query_add_log_end(self->host, suspect, out);
+        query_append_log_tail(self->host, suspect, out);
 }
 
 /* Is it the system's nodes that are waited for, rather than the copies of a service? */
 static bool awaits_system(const struct startup *self) {
     if (has_store(self))
-        return !self->service->copy[0].is_wanted;
+        return !self->service->instance[0].should_run;
 
     return self->service == NULL ||
-           (self->service->is_held && (!has_roles_by_work(self) || has_formed(self)));
+           (self->service->is_blocked_by_system && (!has_roles_by_work(self) || has_formed(self)));
 }
 
 void startup_describe(const struct startup *self, bool has_begun, struct text *out) {
@@ -191,7 +194,8 @@ void startup_describe(const struct startup *self, bool has_begun, struct text *o
 
 bool startup_is_broken(const struct startup *self) {
     const bool client_fails = has_formed(self) && workload_fails_to_start(self->workload);
-    return !self->is_ready && awaits_system(self) && (client_fails || state_crashes(self));
+    return !self->is_ready && awaits_system(self) &&
+           (client_fails || is_state_command_broken(self));
 }
 
 /* ---- ten times a second ---- */
@@ -199,40 +203,40 @@ bool startup_is_broken(const struct startup *self) {
 /* Moves the leadership away from the first member, if the header asks for that.  Returns true until
  * it is done, or has failed.  The clients begin only afterwards, so that it costs no write. */
 static bool awaits_switchover(struct startup *self) {
-    const struct ring *ring = &self->host->sim.ring;
+    const struct network *ring = &self->host->sim.network;
     const struct kinds *kinds = &self->host->header.programs.kinds;
     const uint8_t first =
         set_first(set_minus(set_all(self->host->header.elect.nodes), kinds_non_members(kinds)));
     const int64_t failover_us = ring->config.timers.vote_timeout_us;
-    if (!self->owes_switchover)
+    if (!self->is_switchover_pending)
         return false;
 
     /* The time for a switchover counts from the end of its command. */
-    const bool is_asking = self->actions->node[first].running[0] != '\0';
-    if (is_asking && self->switchover_attempts > 0)
-        self->switchover_until_us = ring->now_us + 2 * failover_us;
-    if (is_asking || !has_formed(self))
+    const bool is_requesting = self->actions->node[first].running[0] != '\0';
+    if (is_requesting && self->switchover_attempts > 0)
+        self->switchover_deadline_us = ring->now_us + 2 * failover_us;
+    if (is_requesting || !has_formed(self))
         return true;
 
     const bool still_leads = self->first_leader.node == first;
-    if (still_leads && ring->now_us < self->switchover_until_us)
+    if (still_leads && ring->now_us < self->switchover_deadline_us)
         return true;
 
     if (still_leads && self->switchover_attempts < SWITCHOVER_ATTEMPTS_MAX) {
         const struct command resign = command_for(COMMAND_RESIGN, set_of(first));
-        actions_command(self->actions, first, &resign);
+        actions_handle_command(self->actions, first, &resign);
         first_leader_init(&self->first_leader, failover_us);
         self->switchover_attempts++;
-        self->switchover_until_us = ring->now_us + 2 * failover_us;
-        self->limit_us = time_plus(self->limit_us, self->switchover_until_us);
+        self->switchover_deadline_us = ring->now_us + 2 * failover_us;
+        self->deadline_us = time_plus(self->deadline_us, self->switchover_deadline_us);
         return true;
     }
 
     if (still_leads)
-        ring_note(
-            &self->host->sim.ring, NOTE_WARNING,
+        network_note(
+            &self->host->sim.network, NOTE_WARNING,
             text_temp("%s was to hand over before the fault, but still leads", node_name(first)));
-    self->owes_switchover = false;
+    self->is_switchover_pending = false;
     return false;
 }
 
@@ -243,64 +247,65 @@ static bool system_has_started(struct startup *self) {
     if (settings_query_tick(&self->settings, self->host))
         return workload_has_started(self->workload);
 
-    self->limit_us = time_max(self->limit_us, self->host->sim.ring.now_us + US_PER_S);
+    self->deadline_us = time_max(self->deadline_us, self->host->sim.network.now_us + US_PER_S);
     return false;
 }
 
 /* The last step of the start, while the cluster serves. */
 static enum err await_application(struct startup *self, struct err_info *info) {
-    struct ring *ring = &self->host->sim.ring;
+    struct network *ring = &self->host->sim.network;
     self->is_ready = application_await(&self->application, self->first_leader.node);
     if (self->is_ready)
-        ring_emit_node(ring, EVENT_READY, NODE_NONE);
-    if (self->is_ready || self->limit_us == TIME_NEVER)
+        network_emit_node(ring, EVENT_READY, NODE_NONE);
+    if (self->is_ready || self->deadline_us == TIME_NEVER)
         return ERR_NONE;
 
-    self->limit_us = ring->now_us + header_start_us(&self->host->header);
+    self->deadline_us = ring->now_us + header_startup_timeout_us(&self->host->header);
     return application_check_start(&self->application, info);
 }
 
 /* Is it held up by elections that have gone wrong, rather than by something before them? */
 static bool is_contended(const struct startup *self) {
     return set_is_empty(query_without_role(self->host)) && !has_formed(self) &&
-           (first_leader_flaps(&self->first_leader) ||
+           (first_leader_is_flapping(&self->first_leader) ||
             set_count(query_distinct_leaders(self->host)) > 1);
 }
 
 /* Emits READY once the cluster has started: it has formed, and writes succeed.  If that has not
- * come by self->limit_us, it reports an error, once.  An application has a limit of its own. */
+ * come by self->deadline_us, it reports an error, once.  An application has a limit of its own. */
 static enum err check_ready(struct startup *self, struct err_info *info) {
-    struct ring *ring = &self->host->sim.ring;
-    struct text text = text_in(info->text, sizeof info->text);
-    startup_follow_leader(self);
+    struct network *ring = &self->host->sim.network;
+    struct text text = text_init(info->text, sizeof info->text);
+    startup_track_leader(self);
     if (!awaits_switchover(self) && system_has_started(self))
         return await_application(self, info);
-    if (ring->now_us < self->limit_us)
+    if (ring->now_us < self->deadline_us)
         return ERR_NONE;
 
-    text_addf(&text, "the cluster has not started within %s: ", short_seconds(self->limit_us).data);
+    text_addf(&text,
+              "the cluster has not started within %s: ", short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);
 
     if (!is_contended(self))
-        return state_crashes(self) ? ERR_USAGE : ERR_NO_START;
+        return is_state_command_broken(self) ? ERR_USAGE : ERR_START_FAILED;
 
-    host_missed_limit(self->host, ring->now_us);
+    host_set_missed_timeout(self->host, ring->now_us);
     host_error(self->host, NODE_NONE, text.data);
-    self->limit_us = TIME_NEVER;
+    self->deadline_us = TIME_NEVER;
     return ERR_NONE;
 }
 
 static enum err tick_work(struct startup *self, struct err_info *info) {
-    self->service->is_disturbed = self->limit_us == TIME_NEVER;
+    self->service->has_seen_fault = self->deadline_us == TIME_NEVER;
     const enum err err = service_tick(self->service, info);
     self->is_ready = self->service->is_ready;
     return err;
 }
 
 /* One's own system that prints its work has to start both as a system and as a service does. */
-static enum err tick_own_system(struct startup *self, struct err_info *info) {
-    startup_follow_leader(self);
-    self->service->is_held = !self->is_ready && !system_has_started(self);
+static enum err tick_custom_system(struct startup *self, struct err_info *info) {
+    startup_track_leader(self);
+    self->service->is_blocked_by_system = !self->is_ready && !system_has_started(self);
 
     const enum err err = awaits_system(self) ? check_ready(self, info) : ERR_NONE;
     return err == ERR_NONE ? tick_work(self, info) : err;
@@ -308,16 +313,16 @@ static enum err tick_own_system(struct startup *self, struct err_info *info) {
 
 /* Holds the store of a service to the limit, and then lets the service do what is due. */
 static enum err tick_service(struct startup *self, struct err_info *info) {
-    startup_follow_leader(self);
+    startup_track_leader(self);
     if (!awaits_system(self) || system_has_started(self))
         return tick_work(self, info);
 
-    if (self->host->sim.ring.now_us < self->limit_us)
+    if (self->host->sim.network.now_us < self->deadline_us)
         return ERR_NONE;
 
-    struct text text = text_in(info->text, sizeof info->text);
+    struct text text = text_init(info->text, sizeof info->text);
     text_addf(&text, "the store has not started within %s (--set patience): ",
-              short_seconds(self->limit_us).data);
+              short_seconds(self->deadline_us).data);
     describe_with_log(self, &text);
     return ERR_USAGE;
 }
@@ -325,7 +330,7 @@ static enum err tick_service(struct startup *self, struct err_info *info) {
 enum err startup_tick(struct startup *self, struct err_info *info) {
     settings_query_refresh(&self->settings, self->host);
     if (self->service != NULL)
-        return has_store(self) ? tick_service(self, info) : tick_own_system(self, info);
+        return has_store(self) ? tick_service(self, info) : tick_custom_system(self, info);
 
     return self->is_ready ? ERR_NONE : check_ready(self, info);
 }

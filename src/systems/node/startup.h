@@ -27,15 +27,15 @@ struct startup {
     struct service *service; /* NULL for a real system */
     struct application application;
 
-    bool is_ready;    /* EVENT_READY was emitted */
-    int64_t limit_us; /* it is ready by then, or that is an error; TIME_NEVER */
+    bool is_ready;       /* EVENT_READY was emitted */
+    int64_t deadline_us; /* it is ready by then, or that is an error; TIME_NEVER */
     struct first_leader first_leader;
     struct settings_query settings;
     struct state_failure state_failure[NODES_MAX];
 
-    bool owes_switchover; /* the lead has yet to move away from the first member */
+    bool is_switchover_pending; /* the lead has yet to move away from the first member */
     int switchover_attempts;
-    int64_t switchover_until_us; /* the last attempt may take so long; 0: there was none */
+    int64_t switchover_deadline_us; /* the last attempt may take so long; 0: there was none */
 };
 
 /* Begins at time 0.  The host has the header. */
@@ -44,16 +44,16 @@ void startup_init(struct startup *self, struct host *host, struct actions *actio
 
 /* Call it with each line of a member.  Returns true if the line tells that its `state` command has
  * failed or what its settings are, and so needs no further handling. */
-bool startup_take_line(struct startup *self, uint8_t id, const char *line);
+bool startup_handle_line(struct startup *self, uint8_t id, const char *line);
 
 /* Notes who leads a cluster that has not started yet. */
-void startup_follow_leader(struct startup *self);
+void startup_track_leader(struct startup *self);
 
 /* Call it after a fault, after which a slow start is no error. */
-void startup_drop_limit(struct startup *self);
+void startup_cancel_deadline(struct startup *self);
 
 /* Has it yet to start, with no fault so far? */
-bool startup_is_under_way(const struct startup *self);
+bool startup_is_in_progress(const struct startup *self);
 
 /* Adds the first reason why it has not started.  `has_begun` says that cluster time has begun, so
  * that the nodes have roles. */
@@ -63,6 +63,6 @@ void startup_describe(const struct startup *self, bool has_begun, struct text *o
 bool startup_is_broken(const struct startup *self);
 
 /* Call it ten times a second, also after the start.  It emits EVENT_READY, or an error if at the
- * limit the nodes still contend for the lead.  The run must end after ERR_NO_START (something else
- * has held it up until the limit) and ERR_USAGE (a command is broken, or cannot be judged). */
+ * limit the nodes still contend for the lead.  The run must end after ERR_START_FAILED (something
+ * else has held it up until the limit) and ERR_USAGE (a command is broken, or cannot be judged). */
 enum err startup_tick(struct startup *self, struct err_info *info);

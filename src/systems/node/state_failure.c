@@ -9,30 +9,30 @@
 
 enum { REPEATED_FAILURES = 2, CRASH_FAILURES = 8 };
 
-bool state_failure_take_line(struct state_failure *self, const char *line) {
+bool state_failure_handle_line(struct state_failure *self, const char *line) {
     static const char prefix[] = "state-fails ";
     /* The member itself says `unknown` after each failure. */
-    if (text_starts(line, "state ") && !text_equal(line, "state " ROLE_NAME_UNKNOWN))
+    if (text_starts_with(line, "state ") && !text_equal(line, "state " ROLE_NAME_UNKNOWN))
         self->count = 0;
-    if (!text_starts(line, prefix))
+    if (!text_starts_with(line, prefix))
         return false;
 
     self->count += self->count < CRASH_FAILURES;
-    text_copy(self->how, sizeof self->how, line + strlen(prefix));
+    text_copy(self->description, sizeof self->description, line + strlen(prefix));
     return true;
 }
 
-bool state_failure_repeats(const struct state_failure *self) {
+bool state_failure_is_repeated(const struct state_failure *self) {
     return self->count >= REPEATED_FAILURES;
 }
 
 /* Is this how a client complains that its server is not there, or not ready? */
-static bool speaks_of_server(const char *error) {
-    static const char *const signs[] = { "connect",     "refused",  "timeout",
-                                         "timed out",   "deadline", "starting",
-                                         "unavailable", "loading",  "socket" };
-    for (size_t i = 0; i < COUNT_OF(signs); i++) {
-        if (text_find(error, strlen(error), signs[i]) >= 0)
+static bool is_connection_error(const char *error) {
+    static const char *const keywords[] = { "connect",     "refused",  "timeout",
+                                            "timed out",   "deadline", "starting",
+                                            "unavailable", "loading",  "socket" };
+    for (size_t i = 0; i < COUNT_OF(keywords); i++) {
+        if (text_find(error, strlen(error), keywords[i]) >= 0)
             return true;
     }
 
@@ -40,12 +40,12 @@ static bool speaks_of_server(const char *error) {
 }
 
 bool state_failure_is_crash(const struct state_failure *self) {
-    const char *error = strchr(self->how, ':');
+    const char *error = strchr(self->description, ':');
     if (self->count < CRASH_FAILURES || error == NULL)
         return false;
 
     /* These are the shell's: it cannot run the command, whatever its name is. */
-    const bool is_missing =
-        text_starts(self->how, "exits with 126:") || text_starts(self->how, "exits with 127:");
-    return is_missing || !speaks_of_server(error);
+    const bool is_missing = text_starts_with(self->description, "exits with 126:") ||
+                            text_starts_with(self->description, "exits with 127:");
+    return is_missing || !is_connection_error(error);
 }

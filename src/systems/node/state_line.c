@@ -19,7 +19,7 @@
 
 /* Cuts a last word such as "voters=A,B,C" off a line of a member's state command, and returns the
  * nodes that it names.  Without that word, or if it names a stranger, there are none. */
-static struct node_set cut_voters(struct host *host, uint8_t id, char *line) {
+static struct node_set strip_voters(struct host *host, uint8_t id, char *line) {
     static const char key[] = " voters=";
     struct node_set voters = SET_EMPTY;
     char *word = strstr(line, key), *rest = NULL;
@@ -31,10 +31,11 @@ static struct node_set cut_voters(struct host *host, uint8_t id, char *line) {
          name = strtok_r(NULL, ", \r", &rest)) {
         const uint8_t node = query_node_named(host, name);
         if (node == NODE_NONE) {
-            host_report_mistake(host, id, MISTAKE_FIELD,
-                                "'s state names the voter `%.40s`, which is no node; expected ROLE "
-                                "[TERM [LEADER]] voters=A,B,C",
-                                name);
+            host_report_protocol_error(
+                host, id, PROTOCOL_ERROR_FIELD,
+                "'s state names the voter `%.40s`, which is no node; expected ROLE "
+                "[TERM [LEADER]] voters=A,B,C",
+                name);
             return SET_EMPTY;
         }
 
@@ -48,7 +49,7 @@ static struct node_set cut_voters(struct host *host, uint8_t id, char *line) {
 static bool parse_exit(const char *line, struct state_line *out) {
     static const char prefix[] = ROLE_NAME_EXITED " status=";
     line += strspn(line, " ");
-    if (!text_starts(line, prefix))
+    if (!text_starts_with(line, prefix))
         return false;
 
     char *reason;
@@ -62,11 +63,11 @@ static bool parse_exit(const char *line, struct state_line *out) {
 
 void state_line_emit_exit(struct host *host, uint8_t id, uint8_t status, const char *error) {
     struct event event;
-    system_event_make(&event, host->sim.ring.now_us, SYSTEM_EVENT_SERVER_EXIT, id);
+    system_event_make(&event, host->sim.network.now_us, SYSTEM_EVENT_SERVER_EXIT, id);
     system_event(&event)->exit_status = status;
-    text_copy(event.own_text, sizeof event.own_text, error);
-    secrets_hide(event.own_text);
-    ring_emit(&host->sim.ring, &event);
+    text_copy(event.custom_text, sizeof event.custom_text, error);
+    secrets_redact(event.custom_text);
+    network_emit(&host->sim.network, &event);
 }
 
 bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
@@ -77,15 +78,15 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
     const bool is_starting = text_equal(host->node[id].reported.role, ROLE_NAME_STARTING);
     char line[300], term[24] = "", leader[24] = "";
     text_copy(line, sizeof line, whole_line);
-    *out = (struct state_line){ .term = TERM_NONE, .voters = cut_voters(host, id, line) };
+    *out = (struct state_line){ .term = TERM_NONE, .voters = strip_voters(host, id, line) };
 
-    const int words = sscanf(line, "%63s %23s %23s", out->role, term, leader);
-    if (words < 1 || (is_starting && text_equal(out->role, ROLE_NAME_UNKNOWN)))
+    const int word_count = sscanf(line, "%63s %23s %23s", out->role, term, leader);
+    if (word_count < 1 || (is_starting && text_equal(out->role, ROLE_NAME_UNKNOWN)))
         return false;
 
-    out->leads = strcasecmp(out->role, "leader") == 0 || strcasecmp(out->role, "master") == 0 ||
-                 strcasecmp(out->role, "primary") == 0;
-    out->has_leader = words == 3;
+    out->is_leader = strcasecmp(out->role, "leader") == 0 || strcasecmp(out->role, "master") == 0 ||
+                     strcasecmp(out->role, "primary") == 0;
+    out->has_leader = word_count == 3;
     out->leader = query_node_named(host, leader);
 
     /* The term is optional.  Our terms use the numbers from TERM_NAMED (2^31) on to pack a
@@ -97,12 +98,12 @@ bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
 }
 
 bool state_line_report(struct host *host, uint8_t id, const struct state_line *line,
-                       bool names_leaders) {
+                       bool reports_leaders) {
     struct host_node *node = &host->node[id];
-    const bool led = reported_leads(&node->reported);
+    const bool was_leader = reported_is_leader(&node->reported);
     const bool was_starting = text_equal(node->reported.role, ROLE_NAME_STARTING);
     const bool is_starting = text_equal(line->role, ROLE_NAME_STARTING);
-    const bool answers = !is_starting && !text_equal(line->role, ROLE_NAME_UNKNOWN);
+    const bool is_responding = !is_starting && !text_equal(line->role, ROLE_NAME_UNKNOWN);
 
     struct parsed_line state = { .fields = STATE_HAS_ROLE,
                                  .leader = line->leader,
@@ -115,19 +116,19 @@ bool state_line_report(struct host *host, uint8_t id, const struct state_line *l
 
     /* Once any member's line has had a LEADER, a line without one means "follows nobody".  So
      * does that of a member that cannot answer.  Otherwise the state command just does not tell.
-     * host_state() reads node->names_leader for `names_no_leader` in ROLE events, which says
+     * host_handle_state() reads node->names_leader for `names_no_leader` in ROLE events, which says
      * that this node does not tell whom it follows.  It only ever sets the flag, so we assign it
      * here: it must be cleared again when "starting" is over. */
-    node->names_leader = names_leaders || !answers;
+    node->names_leader = reports_leaders || !is_responding;
     if (node->names_leader)
         state.fields |= STATE_HAS_LEADER;
 
     /* A member that cannot answer has not changed its mind about the voters. */
-    if (answers)
+    if (is_responding)
         state.fields |= STATE_HAS_VOTERS;
 
     if (line->has_exit_status && !text_equal(node->reported.role, ROLE_NAME_EXITED))
         state_line_emit_exit(host, id, line->exit_status, line->exit_reason);
-    host_state(host, id, &state);
-    return line->leads != led || is_starting != was_starting;
+    host_handle_state(host, id, &state);
+    return line->is_leader != was_leader || is_starting != was_starting;
 }

@@ -11,7 +11,7 @@
 
 struct state_line {
     char role[64];          /* as it was printed */
-    bool leads;             /* the role is one of the words for a leader */
+    bool is_leader;         /* the role is one of the words for a leader */
     uint32_t term;          /* or TERM_NONE */
     bool has_leader;        /* there is a third word */
     uint8_t leader;         /* the node that this word names, or NODE_NONE */
@@ -25,7 +25,7 @@ struct state_line {
 
 /* Returns the role as a trace has it. */
 static inline const char *state_line_role(const struct state_line *self) {
-    return self->leads ? "leader" : self->role;
+    return self->is_leader ? "leader" : self->role;
 }
 
 /* Reads a line, and reports a voter that is no node.  Returns false if it tells nothing: it is
@@ -33,10 +33,10 @@ static inline const char *state_line_role(const struct state_line *self) {
 bool state_line_parse(struct host *host, uint8_t id, const char *whole_line,
                       struct state_line *out);
 
-/* Emits events for what is new in a line.  `names_leaders` says that some line of any member has
+/* Emits events for what is new in a line.  `reports_leaders` says that some line of any member has
  * had a LEADER.  Returns true if the member has begun or ceased to lead or to start. */
 bool state_line_report(struct host *host, uint8_t id, const struct state_line *line,
-                       bool names_leaders);
+                       bool reports_leaders);
 
 /* Emits a SYSTEM_EVENT_SERVER_EXIT.  `error` is a line of the log without the known secrets, or "".
  */

@@ -33,15 +33,15 @@
 #include "systems/subject/trace/impact.h"
 
 enum { LINE_BYTES = 200 };
-#define WATCH_MS 100    /* how often a component that is down or paused is looked at */
-#define STOP_LIMIT_S 90 /* then a component that has not shut down is killed, as by systemd */
+#define WATCH_MS 100      /* how often a component that is down or paused is looked at */
+#define STOP_TIMEOUT_S 90 /* then a component that has not shut down is killed, as by systemd */
 /* While this file exists, the start command should not restart the server. */
 #define SERVER_STOPPED_PATH "/run/server-stopped"
 
 struct child {
-    pid_t group; /* its first process has the same id; 0: it has not been started */
-    bool runs;   /* that process */
-    int status;  /* once it no longer does */
+    pid_t group;     /* its first process has the same id; 0: it has not been started */
+    bool is_running; /* that process */
+    int status;      /* once it no longer does */
 };
 
 struct supervisor {
@@ -52,7 +52,7 @@ struct supervisor {
     FILE *settings_output;                 /* in memory; NULL unless that verb runs */
     struct child revived[COMPONENT_COUNT]; /* the verbs `manager` and `server` */
     enum component_status status[COMPONENT_COUNT];
-    int64_t watch_ns; /* when these are next looked at */
+    int64_t next_watch_ns; /* when these are next looked at */
     struct graceful_stop {
         int count; /* of the component's processes; 0: it is not shutting down */
         int64_t until_ns;
@@ -61,14 +61,14 @@ struct supervisor {
     bool outlives_service; /* a component has been killed, which may end the start command */
 
     long action_id;
-    bool is_step;    /* the action is one that runs once, and so no fault */
-    int output;      /* the action's stdout and stderr; -1: none */
-    char line[2048]; /* the beginning of the last line there that is not blank */
+    bool is_setup_step; /* the action is one that runs once, and so no fault */
+    int output;         /* the action's stdout and stderr; -1: none */
+    char line[2048];    /* the beginning of the last line there that is not blank */
     bool line_has_ended;
 };
 
-static void answer(const char *words) {
-    inside_report(SUPERVISOR_PREFIX, words);
+static void reply(const char *text) {
+    sandbox_io_report(SUPERVISOR_PREFIX, text);
 }
 
 /* ---- children --------------------------------------------------------------------------- */
@@ -76,21 +76,21 @@ static void answer(const char *words) {
 /* Gives an action its target, and a way to the node's log that passes by its own output.  What it
  * leaves running can write there without being taken for the action's last line. */
 static void prepare_action(const char *target) {
-    enum { ABOVE_THOSE_OF_SHELLS = 20 };
-    const int log = fcntl(STDERR_FILENO, F_DUPFD, ABOVE_THOSE_OF_SHELLS);
+    enum { FIRST_FD_ABOVE_SHELL = 20 };
+    const int log = fcntl(STDERR_FILENO, F_DUPFD, FIRST_FD_ABOVE_SHELL);
     if (setenv("TARGET", target, 1) != 0 ||
         (log >= 0 && setenv("LOG_FD", text_temp("%d", log), 1) != 0))
-        inside_fail("cannot set a variable: ", strerror(errno));
+        sandbox_io_fail("cannot set a variable: ", strerror(errno));
 }
 
-/* Starts a child for inside_run_shell().  Only an action has a `target`, which may be "". */
+/* Starts a child for sandbox_io_exec_shell().  Only an action has a `target`, which may be "". */
 static struct child spawn(const char *command, const char *verb, const char *target, int input,
                           int output) {
     const pid_t pid = fork();
     if (pid < 0)
-        inside_fail("cannot start a process: ", strerror(errno));
+        sandbox_io_fail("cannot start a process: ", strerror(errno));
     if (pid > 0)
-        return (struct child){ .group = pid, .runs = true };
+        return (struct child){ .group = pid, .is_running = true };
 
     sigset_t none;
     (void)setsid();
@@ -98,34 +98,35 @@ static struct child spawn(const char *command, const char *verb, const char *tar
     (void)sigprocmask(SIG_SETMASK, &none, NULL);
     if (target != NULL)
         prepare_action(target);
-    inside_run_shell(command, verb, input, output, output);
+    sandbox_io_exec_shell(command, verb, input, output, output);
 }
 
 /* Signals a child's group, or the child itself if it has not made its group yet.  Returns false if
  * nothing is left of it. */
-static bool signal_child(const struct child *child, int number) {
+static bool signal_child(const struct child *child, int signal_number) {
     if (child->group == 0)
         return false;
-    return kill(-child->group, number) == 0 || (child->runs && kill(child->group, number) == 0);
+    return kill(-child->group, signal_number) == 0 ||
+           (child->is_running && kill(child->group, signal_number) == 0);
 }
 
 /* Notes the end of a process.  Returns whether it was this child. */
-static bool note_end(struct child *child, pid_t pid, int status) {
-    if (child->group != pid || !child->runs)
+static bool record_exit(struct child *child, pid_t pid, int status) {
+    if (child->group != pid || !child->is_running)
         return false;
 
-    child->runs = false;
+    child->is_running = false;
     child->status = process_shell_status(status);
     return true;
 }
 
 /* Tells ringleader of a component, whose status is this from now on. */
-static void report_component(struct supervisor *self, enum component which,
-                             enum component_status status, const char *news, int number) {
-    self->status[which] = status;
-    if (which == COMPONENT_SERVER && status == COMPONENT_RUNS)
+static void report_component(struct supervisor *self, enum component component,
+                             enum component_status status, const char *keyword, int number) {
+    self->status[component] = status;
+    if (component == COMPONENT_SERVER && status == COMPONENT_RUNS)
         (void)unlink(SERVER_STOPPED_PATH);
-    answer(text_temp("%s %d %d", news, (int)which, number));
+    reply(text_temp("%s %d %d", keyword, (int)component, number));
 }
 
 /* Waits for all processes that have ended.  The verb `manager` must stay in the foreground, but
@@ -133,13 +134,13 @@ static void report_component(struct supervisor *self, enum component which,
 static void reap(struct supervisor *self) {
     int status;
     for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
-        (void)note_end(&self->service, pid, status);
-        (void)note_end(&self->action, pid, status);
-        (void)note_end(&self->settings, pid, status);
+        (void)record_exit(&self->service, pid, status);
+        (void)record_exit(&self->action, pid, status);
+        (void)record_exit(&self->settings, pid, status);
 
         for (enum component i = 0; i < COMPONENT_COUNT; i++) {
             struct child *verb = &self->revived[i];
-            if (!note_end(verb, pid, status) || self->is_stopping ||
+            if (!record_exit(verb, pid, status) || self->is_stopping ||
                 (i == COMPONENT_SERVER && verb->status == 0))
                 continue;
 
@@ -155,11 +156,11 @@ static void begin_action(struct supervisor *self, const char *request) {
     char verb[LINE_BYTES] = "", target[LINE_BYTES] = "";
     int ends[2];
     if (pipe2(ends, O_CLOEXEC) != 0)
-        inside_fail("cannot make a pipe: ", strerror(errno));
+        sandbox_io_fail("cannot make a pipe: ", strerror(errno));
 
     self->action_id = strtol(request, NULL, 10);
     (void)sscanf(request, "%*s %99s %99s", verb, target);
-    self->is_step = action_is_listed(VERBS_ONCE, verb);
+    self->is_setup_step = action_is_listed(VERBS_ONCE, verb);
     self->action = spawn(self->commands.verb, verb, target, -1, ends[1]);
     self->output = ends[0];
     self->line[0] = '\0';
@@ -167,7 +168,7 @@ static void begin_action(struct supervisor *self, const char *request) {
     (void)fcntl(self->output, F_SETFL, O_NONBLOCK);
 }
 
-static void keep_last_line(struct supervisor *self, const char *bytes, size_t count) {
+static void track_last_line(struct supervisor *self, const char *bytes, size_t count) {
     size_t length = strlen(self->line);
     for (size_t i = 0; i < count; i++) {
         const bool is_blank = (unsigned char)bytes[i] <= ' ';
@@ -195,12 +196,12 @@ static void log_action_output(struct supervisor *self) {
         return;
 
     (void)!write(STDERR_FILENO, bytes, (size_t)count);
-    keep_last_line(self, bytes, (size_t)count);
+    track_last_line(self, bytes, (size_t)count);
 }
 
 /* Forgets the action.  A server that it has started may go on printing, and `cat` then carries that
  * to the log. */
-static void forget_action(struct supervisor *self) {
+static void release_action(struct supervisor *self) {
     log_action_output(self);
     if (self->line[0] != '\0' && !self->line_has_ended)
         (void)!write(STDERR_FILENO, "\n", 1);
@@ -213,19 +214,19 @@ static void forget_action(struct supervisor *self) {
     self->action = (struct child){ 0 };
 }
 
-static void follow_action(struct supervisor *self) {
+static void poll_action(struct supervisor *self) {
     log_action_output(self);
-    if (self->action.group == 0 || self->action.runs)
+    if (self->action.group == 0 || self->action.is_running)
         return;
 
-    if (self->action.status == 0 && !self->is_step)
-        inside_report_impact(IMPACT_ACTIONS_DONE, 1);
+    if (self->action.status == 0 && !self->is_setup_step)
+        sandbox_io_report_impact(IMPACT_ACTIONS_DONE, 1);
 
-    struct text words = text_local(LINE_BYTES);
-    text_addf(&words, "ended %ld %d ", self->action_id, self->action.status);
-    redact_add(&words, self->line, strlen(self->line));
-    answer(words.data);
-    forget_action(self);
+    struct text message = text_local(LINE_BYTES);
+    text_addf(&message, "ended %ld %d ", self->action_id, self->action.status);
+    redact_add(&message, self->line, strlen(self->line));
+    reply(message.data);
+    release_action(self);
 }
 
 /* ---- the verb `settings` ---------------------------------------------------------------- */
@@ -233,15 +234,15 @@ static void follow_action(struct supervisor *self) {
 static void begin_settings(struct supervisor *self) {
     self->settings_output = fdopen(memfd_create("settings", MFD_CLOEXEC), "r");
     if (self->settings_output == NULL)
-        inside_fail("cannot make a file in memory: ", strerror(errno));
+        sandbox_io_fail("cannot make a file in memory: ", strerror(errno));
 
     self->settings =
         spawn(self->commands.verb, "settings", NULL, -1, fileno(self->settings_output));
 }
 
 /* Passes its lines on, once it has ended. */
-static void follow_settings(struct supervisor *self) {
-    if (self->settings_output == NULL || self->settings.runs)
+static void poll_settings(struct supervisor *self) {
+    if (self->settings_output == NULL || self->settings.is_running)
         return;
 
     char *line = NULL, last[LINE_BYTES] = "the verb `settings` has failed";
@@ -253,12 +254,12 @@ static void follow_settings(struct supervisor *self) {
         redact_in_place(free_text, strlen(free_text));
 
         if (self->settings.status == 0)
-            answer(text_temp("settings line %s", line));
+            reply(text_temp("settings line %s", line));
         else if (line[0] != '\0')
             text_copy(last, sizeof last, line);
     }
 
-    answer(self->settings.status == 0 ? "settings done" : text_temp("settings failed %s", last));
+    reply(self->settings.status == 0 ? "settings done" : text_temp("settings failed %s", last));
     free(line);
     fclose(self->settings_output);
     self->settings_output = NULL;
@@ -266,96 +267,99 @@ static void follow_settings(struct supervisor *self) {
 
 /* ---- the manager and the server --------------------------------------------------------- */
 
-static void kill_component(struct supervisor *self, enum component which) {
-    const int count = components_kill(self->commands.components, which, self->action.group);
+static void kill_component(struct supervisor *self, enum component component) {
+    const int count = components_kill(self->commands.components, component, self->action.group);
     if (count > 0) {
-        inside_report_impact(IMPACT_PROCESSES_KILLED, (uint64_t)count);
-        self->stop[which].count = 0;
+        sandbox_io_report_impact(IMPACT_PROCESSES_KILLED, (uint64_t)count);
+        self->stop[component].count = 0;
         self->outlives_service = true;
-        self->revived[which].runs = false; /* its end is no news */
+        self->revived[component].is_running = false; /* its end is no news */
     }
-    report_component(self, which, count > 0 ? COMPONENT_IS_DOWN : self->status[which], "killed",
-                     count);
+    report_component(self, component, count > 0 ? COMPONENT_IS_DOWN : self->status[component],
+                     "killed", count);
 }
 
-static void stop_component(struct supervisor *self, enum component which, int number) {
-    if (which == COMPONENT_SERVER)
+static void stop_component(struct supervisor *self, enum component component, int signal_number) {
+    if (component == COMPONENT_SERVER)
         (void)mknod(SERVER_STOPPED_PATH, S_IFREG | 0644, 0);
 
-    const int count = components_stop(self->commands.components, which, self->action.group, number);
+    const int count =
+        components_stop(self->commands.components, component, self->action.group, signal_number);
     if (count <= 0) {
-        report_component(self, which, self->status[which], "stopped", count);
+        report_component(self, component, self->status[component], "stopped", count);
         return;
     }
 
-    self->status[which] = COMPONENT_RUNS;
+    self->status[component] = COMPONENT_RUNS;
     self->outlives_service = true;
-    self->revived[which].runs = false; /* its end is no news */
-    self->stop[which] = (struct graceful_stop){ count, sys_real_ns() + STOP_LIMIT_S * NS_PER_S };
+    self->revived[component].is_running = false; /* its end is no news */
+    self->stop[component] =
+        (struct graceful_stop){ count, sys_real_ns() + STOP_TIMEOUT_S * NS_PER_S };
 }
 
 /* Tells when a graceful shutdown has ended, or ends it by force. */
-static void follow_stop(struct supervisor *self, enum component which) {
-    struct graceful_stop *stop = &self->stop[which];
-    const bool is_left = components_are_leaving(self->commands.components, which);
-    if (is_left && sys_real_ns() < stop->until_ns)
+static void poll_graceful_stop(struct supervisor *self, enum component component) {
+    struct graceful_stop *stop = &self->stop[component];
+    const bool any_remaining = components_are_stopping(self->commands.components, component);
+    if (any_remaining && sys_real_ns() < stop->until_ns)
         return;
 
-    if (is_left) {
-        (void)components_kill(self->commands.components, which, self->action.group);
-        report_component(self, which, COMPONENT_IS_DOWN, "overdue", STOP_LIMIT_S);
+    if (any_remaining) {
+        (void)components_kill(self->commands.components, component, self->action.group);
+        report_component(self, component, COMPONENT_IS_DOWN, "overdue", STOP_TIMEOUT_S);
     } else {
-        report_component(self, which, COMPONENT_IS_DOWN, "stopped", stop->count);
+        report_component(self, component, COMPONENT_IS_DOWN, "stopped", stop->count);
     }
     stop->count = 0;
 }
 
-static void pause_component(struct supervisor *self, enum component which) {
-    const int count = components_pause(self->commands.components, which, self->action.group);
-    if (count > 0 && self->status[which] != COMPONENT_IS_PAUSED)
-        inside_report_impact(IMPACT_PROCESSES_PAUSED, (uint64_t)count);
-    report_component(self, which, count > 0 ? COMPONENT_IS_PAUSED : self->status[which], "paused",
-                     count);
+static void pause_component(struct supervisor *self, enum component component) {
+    const int count = components_pause(self->commands.components, component, self->action.group);
+    if (count > 0 && self->status[component] != COMPONENT_IS_PAUSED)
+        sandbox_io_report_impact(IMPACT_PROCESSES_PAUSED, (uint64_t)count);
+    report_component(self, component, count > 0 ? COMPONENT_IS_PAUSED : self->status[component],
+                     "paused", count);
 }
 
-static void resume_component(struct supervisor *self, enum component which) {
-    if (self->status[which] != COMPONENT_IS_PAUSED)
+static void resume_component(struct supervisor *self, enum component component) {
+    if (self->status[component] != COMPONENT_IS_PAUSED)
         return;
 
-    components_resume(self->commands.components, which);
-    report_component(self, which, COMPONENT_RUNS, "resumed", 0);
+    components_resume(self->commands.components, component);
+    report_component(self, component, COMPONENT_RUNS, "resumed", 0);
 }
 
 /* Runs a component's verb, unless the system has been quicker. */
-static void revive_component(struct supervisor *self, enum component which) {
+static void revive_component(struct supervisor *self, enum component component) {
     (void)unlink(SERVER_STOPPED_PATH);
-    if (self->status[which] != COMPONENT_IS_DOWN || self->revived[which].runs ||
-        components_exist(self->commands.components, which, self->action.group))
+    if (self->status[component] != COMPONENT_IS_DOWN || self->revived[component].is_running ||
+        components_exist(self->commands.components, component, self->action.group))
         return;
 
-    self->revived[which] =
-        spawn(self->commands.verb, component_word(which), NULL, -1, STDERR_FILENO);
+    self->revived[component] =
+        spawn(self->commands.verb, component_name(component), NULL, -1, STDERR_FILENO);
     /* That verb is the manager, whereas a server is back only once it is seen. */
-    if (which == COMPONENT_MANAGER)
-        report_component(self, which, COMPONENT_RUNS, "back", 0);
+    if (component == COMPONENT_MANAGER)
+        report_component(self, component, COMPONENT_RUNS, "back", 0);
 }
 
 /* Tells of what the system itself has done to a component that is down or paused. */
 static void watch_components(struct supervisor *self) {
     struct components *components = self->commands.components;
-    if (self->is_stopping || sys_real_ns() < self->watch_ns)
+    if (self->is_stopping || sys_real_ns() < self->next_watch_ns)
         return;
 
-    self->watch_ns = sys_real_ns() + WATCH_MS * NS_PER_MS;
+    self->next_watch_ns = sys_real_ns() + WATCH_MS * NS_PER_MS;
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         if (self->stop[i].count > 0) {
-            follow_stop(self, i);
+            poll_graceful_stop(self, i);
         } else if (self->status[i] == COMPONENT_IS_DOWN &&
                    components_exist(components, i, self->action.group)) {
             report_component(self, i, COMPONENT_RUNS, "back", 0);
-        } else if (self->status[i] == COMPONENT_IS_PAUSED && !components_are_held(components, i)) {
+        } else if (self->status[i] == COMPONENT_IS_PAUSED &&
+                   !components_are_paused(components, i)) {
             components_resume(components, i);
-            self->revived[i].runs = false;
+            self->revived[i].is_running = false;
             report_component(self, i, COMPONENT_IS_DOWN, "gone", 0);
         }
     }
@@ -366,44 +370,44 @@ static void watch_components(struct supervisor *self) {
 static void on_request(struct supervisor *self, const char *line) {
     if (text_equal(line, "start")) {
         self->service = spawn(self->commands.start, NULL, NULL, -1, STDERR_FILENO);
-        answer("started");
-    } else if (text_starts(line, "call ")) {
+        reply("started");
+    } else if (text_starts_with(line, "call ")) {
         begin_action(self, line + strlen("call "));
     } else if (text_equal(line, "settings")) {
         begin_settings(self);
     } else if (text_equal(line, "abandon")) {
         (void)signal_child(&self->action, SIGKILL);
-        forget_action(self);
-    } else if (text_starts(line, "kill ")) {
+        release_action(self);
+    } else if (text_starts_with(line, "kill ")) {
         kill_component(self, supervisor_component(line));
-    } else if (text_starts(line, "stop ")) {
+    } else if (text_starts_with(line, "stop ")) {
         stop_component(self, supervisor_component(line), (int)strtol(strrchr(line, ' '), NULL, 10));
-    } else if (text_starts(line, "pause ")) {
+    } else if (text_starts_with(line, "pause ")) {
         pause_component(self, supervisor_component(line));
-    } else if (text_starts(line, "resume ")) {
+    } else if (text_starts_with(line, "resume ")) {
         resume_component(self, supervisor_component(line));
-    } else if (text_starts(line, "revive ")) {
+    } else if (text_starts_with(line, "revive ")) {
         revive_component(self, supervisor_component(line));
     }
 }
 
-static void take_requests(struct supervisor *self) {
+static void handle_requests(struct supervisor *self) {
     struct text request = text_local(LINE_BYTES);
-    while (!self->is_stopping && inside_next_line(&self->requests, &request))
+    while (!self->is_stopping && sandbox_io_read_line(&self->requests, &request))
         on_request(self, request.data);
 }
 
 /* Signals the groups of the start command and of revived components.  Returns false if nothing is
  * left of them. */
-static bool signal_service(const struct supervisor *self, int number) {
-    bool is_left = false;
+static bool signal_service(const struct supervisor *self, int signal_number) {
+    bool any_remaining = false;
     for (enum component i = 0; i < COMPONENT_COUNT; i++)
-        is_left |= signal_child(&self->revived[i], number);
-    return signal_child(&self->service, number) || is_left;
+        any_remaining |= signal_child(&self->revived[i], signal_number);
+    return signal_child(&self->service, signal_number) || any_remaining;
 }
 
 /* What is paused could not obey SIGTERM, so it gets SIGCONT as well, as it would from systemd. */
-static void take_signals(struct supervisor *self) {
+static void handle_signals(struct supervisor *self) {
     struct signalfd_siginfo signal;
     while (read(self->signals, &signal, sizeof signal) == (ssize_t)sizeof signal) {
         if (signal.ssi_signo != SIGTERM)
@@ -417,10 +421,10 @@ static void take_signals(struct supervisor *self) {
 }
 
 /* Is the node's life over?  A clean stop is when all those groups are gone. */
-static bool is_over(const struct supervisor *self) {
+static bool should_exit(const struct supervisor *self) {
     if (self->is_stopping)
         return !signal_service(self, 0);
-    return self->service.group != 0 && !self->service.runs && !self->outlives_service;
+    return self->service.group != 0 && !self->service.is_running && !self->outlives_service;
 }
 
 /* Returns how long the loop may sleep, or -1 if only news need wake it. */
@@ -447,23 +451,23 @@ void supervisor_main(struct supervisor_commands commands) {
     (void)sigprocmask(SIG_BLOCK, &watched, NULL);
     self.signals = signalfd(-1, &watched, SFD_NONBLOCK | SFD_CLOEXEC);
     if (self.signals < 0)
-        inside_fail("cannot watch for signals: ", strerror(errno));
+        sandbox_io_fail("cannot watch for signals: ", strerror(errno));
 
     (void)prctl(PR_SET_NAME, "ringleader-verb");
     (void)prctl(PR_SET_CHILD_SUBREAPER, 1);
     (void)fcntl(STDIN_FILENO, F_SETFL, O_NONBLOCK);
 
-    while (!is_over(&self)) {
+    while (!should_exit(&self)) {
         struct pollfd fds[] = { { self.is_stopping ? -1 : self.requests.out, POLLIN, 0 },
                                 { self.signals, POLLIN, 0 },
                                 { self.output, POLLIN, 0 } };
         (void)poll(fds, COUNT_OF(fds), sleep_ms(&self));
 
-        take_requests(&self);
-        take_signals(&self);
+        handle_requests(&self);
+        handle_signals(&self);
         reap(&self);
-        follow_action(&self);
-        follow_settings(&self);
+        poll_action(&self);
+        poll_settings(&self);
         watch_components(&self);
     }
 

@@ -17,8 +17,9 @@
 #include "systems/subject/tui/system.h"
 
 /* From outside, too little is seen of votes and leases to judge these. */
-#define UNSEEN_PROPERTIES                                                                          \
-    (PROPERTY_BIT(S4) | PROPERTY_BIT(S5) | PROPERTY_BIT(S6) | PROPERTY_BIT(S8) | PROPERTY_BIT(L2))
+#define UNOBSERVABLE_PROPERTIES                                                                    \
+    (PROPERTY_BIT(QUORUM_CERTIFICATE) | PROPERTY_BIT(LEASE_WITHIN_VOTES) |                         \
+     PROPERTY_BIT(KNOWN_LEADER) | PROPERTY_BIT(FENCING) | PROPERTY_BIT(FIRST_ELECTION))
 
 const struct subject subject_system = {
     .name = "system",
@@ -26,19 +27,19 @@ const struct subject subject_system = {
     .settings = &system_settings,
     .trace = &system_trace,
     .scenario = &system_scenario,
-    .judge = &system_judge,
-    .tell = &system_tell,
+    .checker = &system_checker_ops,
+    .describe = &system_describe,
     .tui = &system_tui,
     .report = &system_report,
-    .exempt_properties = UNSEEN_PROPERTIES,
-    .own_properties = { system_properties, work_properties },
+    .exempt_properties = UNOBSERVABLE_PROPERTIES,
+    .custom_properties = { system_properties, work_properties },
     .reports_roles = true,
     .is_polled = true,
     .names_messages = true,
     .sends_packets = true,
     .runs_in_real_time = true,
     .runs_command = true,
-    .has_start_up = true,
+    .has_startup = true,
 };
 
 const struct subject subject_service = {
@@ -47,18 +48,19 @@ const struct subject subject_service = {
     .settings = &service_settings,
     .trace = &service_trace,
     .scenario = &service_scenario,
-    .judge = &service_judge,
-    .tell = &service_tell,
+    .checker = &service_checker_ops,
+    .describe = &service_describe,
     .tui = &service_tui,
     .report = &service_report,
     /* Only its store has terms, and that is not under test. */
-    .exempt_properties = UNSEEN_PROPERTIES | PROPERTY_BIT(S1) | PROPERTY_BIT(S3),
-    .own_properties = { work_properties, service_properties },
+    .exempt_properties =
+        UNOBSERVABLE_PROPERTIES | PROPERTY_BIT(ELECTION_SAFETY) | PROPERTY_BIT(VOTE_AND_TERM),
+    .custom_properties = { work_properties, service_properties },
     .reports_roles = true,
     .is_polled = true,
     .names_messages = true,
     .sends_packets = true,
     .runs_in_real_time = true,
     .runs_command = true,
-    .has_start_up = true,
+    .has_startup = true,
 };

@@ -39,8 +39,8 @@ enum err app_processes_open(struct app_processes *self,
         self->count++;
 
     for (int i = 0; i < self->count; i++) {
-        struct copy_output *output = &self->child[i].output;
-        enum err err = copy_output_open(output, patterns, info);
+        struct instance_output *output = &self->child[i].output;
+        enum err err = instance_output_open(output, patterns, info);
         if (err == ERR_NONE && self->count > 1 && log_folder != NULL)
             err = open_log(log_folder, i, &output->log_fd, info);
         if (err != ERR_NONE)
@@ -54,10 +54,11 @@ enum err app_processes_open(struct app_processes *self,
     return ERR_NONE;
 }
 
-unsigned app_processes_watch(const struct app_processes *self, struct pollfd fds[APP_STREAMS_MAX]) {
+unsigned app_processes_fill_pollfds(const struct app_processes *self,
+                                    struct pollfd fds[APP_STREAMS_MAX]) {
     unsigned count = 0;
     for (int i = 0; i < self->count; i++) {
-        for (int stream = 0; stream < COPY_STREAMS; stream++)
+        for (int stream = 0; stream < INSTANCE_STREAMS; stream++)
             fds[count++] = (struct pollfd){ self->child[i].output.stream[stream].out, POLLIN, 0 };
     }
 
@@ -65,49 +66,50 @@ unsigned app_processes_watch(const struct app_processes *self, struct pollfd fds
 }
 
 static void start(struct app_child *child, int64_t now_us) {
-    const struct copy_output *output = &child->output;
+    const struct instance_output *output = &child->output;
     child->pid = fork();
     if (child->pid < 0)
-        inside_fail("cannot start a process: ", strerror(errno));
+        sandbox_io_fail("cannot start a process: ", strerror(errno));
     if (child->pid == 0) {
         (void)setsid();
-        inside_run_shell(child->command, NULL, -1, output->service_fd[0], output->service_fd[1]);
+        sandbox_io_exec_shell(child->command, NULL, -1, output->service_fd[0],
+                              output->service_fd[1]);
     }
 
-    inside_report(output->prefix, text_temp("started %" PRId64, now_us));
+    sandbox_io_report(output->prefix, text_temp("started %" PRId64, now_us));
 }
 
-bool app_processes_serve(struct app_processes *self, int64_t now_us) {
-    const bool is_clock_due = now_us - self->clock_us >= COPY_CLOCK_US;
+bool app_processes_poll(struct app_processes *self, int64_t now_us) {
+    const bool is_clock_due = now_us - self->clock_us >= INSTANCE_CLOCK_INTERVAL_US;
     bool has_more = false;
     for (struct app_child *child = self->child; child < self->child + self->count; child++) {
         if (child->pid == 0 && now_us >= child->start_us)
             start(child, now_us);
 
         child->output.written_us = now_us;
-        has_more |= copy_output_read_lines(&child->output);
+        has_more |= instance_output_read_lines(&child->output);
         self->matched_us = time_max(self->matched_us, child->output.matched_us);
         if (is_clock_due)
-            copy_output_flush(&child->output);
+            instance_output_flush(&child->output);
     }
 
     /* Lines that are still unread will get a later time, so a flood need not delay this. */
     if (is_clock_due) {
         self->clock_us = now_us;
-        inside_report("clock ", text_temp("%" PRId64, now_us));
+        sandbox_io_report("clock ", text_temp("%" PRId64, now_us));
     }
 
     return has_more;
 }
 
-void app_processes_take_exit(struct app_processes *self, pid_t pid, int status, int64_t now_us) {
+void app_processes_handle_exit(struct app_processes *self, pid_t pid, int status, int64_t now_us) {
     for (struct app_child *child = self->child; child < self->child + self->count; child++) {
         if (child->pid != pid)
             continue;
 
         (void)kill(-pid, SIGKILL);
         child->output.written_us = now_us;
-        copy_output_exit(&child->output, status, now_us, false);
+        instance_output_exit(&child->output, status, now_us, false);
         child->pid = 0;
         child->start_us = now_us + MEMBER_RESTART_US;
     }

@@ -22,15 +22,16 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"
 
-#define FLUSH_EVERY_US (80 * US_PER_MS) /* these two are the least times between such events */
-#define STATUS_EVERY_US (500 * US_PER_MS)
-#define START_US (60 * US_PER_S) /* it has so long to be served, or --set patience if longer */
+#define FLUSH_INTERVAL_US (80 * US_PER_MS) /* these two are the least times between such events */
+#define STATUS_INTERVAL_US (500 * US_PER_MS)
+#define START_TIMEOUT_US                                                                           \
+    (60 * US_PER_S) /* it has so long to be served, or --set patience if longer */
 /* One of several processes has started once it works, or has run for so long without an exit. */
 #define PROCESS_START_US (10 * US_PER_S)
-enum { EXITS_MOST = 3 };
+enum { EXITS_MAX = 3 };
 
-static struct ring *ring_of(const struct application *self) {
-    return &self->host->sim.ring;
+static struct network *network_of(const struct application *self) {
+    return &self->host->sim.network;
 }
 
 static const struct system_setup *setup_of(const struct application *self) {
@@ -38,8 +39,8 @@ static const struct system_setup *setup_of(const struct application *self) {
 }
 
 /* Reads a real time, and returns it as cluster time. */
-static int64_t take_time_us(const struct application *self, const char **at) {
-    return copy_output_cluster_us(copy_output_take_number(at), ring_of(self)->now_us);
+static int64_t parse_time_us(const struct application *self, const char **at) {
+    return instance_output_cluster_us(instance_output_parse_number(at), network_of(self)->now_us);
 }
 
 /* ---- events ---- */
@@ -47,7 +48,7 @@ static int64_t take_time_us(const struct application *self, const char **at) {
 static struct event event_of(const struct application *self, enum system_event_kind kind,
                              uint8_t source, int64_t happened_us) {
     struct event event;
-    system_event_make(&event, ring_of(self)->now_us, kind, NODE_NONE);
+    system_event_make(&event, network_of(self)->now_us, kind, NODE_NONE);
     system_event(&event)->app_source = source;
     system_event(&event)->printed_us = happened_us;
     return event;
@@ -57,7 +58,7 @@ static struct event event_of(const struct application *self, enum system_event_k
 static void emit(struct application *self, struct event *event, bool is_ready) {
     if (!is_ready)
         app_baseline_event(&self->baseline, event);
-    ring_emit(ring_of(self), event);
+    network_emit(network_of(self), event);
 }
 
 static void flush(struct application *self, enum system_event_kind kind, bool is_ready) {
@@ -76,43 +77,43 @@ static void flush(struct application *self, enum system_event_kind kind, bool is
 
 static void emit_status(struct application *self, int64_t clock_us) {
     struct event event = event_of(self, SYSTEM_EVENT_APP_STATUS, 0, clock_us);
-    struct system_event *own = system_event(&event);
+    struct system_event *fields = system_event(&event);
     struct app_status *status = app_status(&event);
 
     /* What the application prints says more than the failure of a request. */
     for (uint8_t i = 0; i < APP_SOURCES; i++) {
         const char *line = repeats_find(&self->source[i].errors, clock_us);
-        if (line[0] != '\0' && !last_words_names_error(status->error) &&
+        if (line[0] != '\0' && !stderr_tail_is_error_line(status->error) &&
             (status->error[0] == '\0' || i != APP_REQUESTS)) {
             text_copy(status->error, sizeof status->error, line);
-            own->is_of_request = i == APP_REQUESTS;
+            fields->is_of_request = i == APP_REQUESTS;
         }
     }
 
     app_flows_summarize(self->flows, event.t_us, app_baseline_max_gap_us(&self->baseline),
                         &status->connections);
-    if (self->awaited != NODE_NONE) {
-        const int64_t blocked_ms = time_max(clock_us - self->awaited_since_us, 0) / US_PER_MS;
-        status->connections.blocked = set_of(self->awaited);
+    if (self->blocked_on != NODE_NONE) {
+        const int64_t blocked_ms = time_max(clock_us - self->blocked_since_us, 0) / US_PER_MS;
+        status->connections.blocked = set_of(self->blocked_on);
         status->connections.blocked_ms = (uint32_t)time_min(blocked_ms, UINT32_MAX);
     }
 
-    text_copy(event.own_name, sizeof event.own_name, self->intermediary);
+    text_copy(event.custom_name, sizeof event.custom_name, self->intermediary);
     text_copy(status->oldest_job, sizeof status->oldest_job, job_history_oldest_open(self->jobs));
-    ring_emit(ring_of(self), &event);
+    network_emit(network_of(self), &event);
 }
 
 /* ---- lines ---- */
 
 /* All that has happened until clock_us is reported. */
 static void on_clock(struct application *self, int64_t clock_us, bool is_ready) {
-    if (clock_us < self->flushed_us + FLUSH_EVERY_US)
+    if (clock_us < self->flushed_us + FLUSH_INTERVAL_US)
         return;
 
     self->flushed_us = clock_us;
     flush(self, SYSTEM_EVENT_APP_ERROR, is_ready);
     flush(self, SYSTEM_EVENT_APP_SERVED, is_ready);
-    if (is_ready && clock_us >= self->status_us + STATUS_EVERY_US) {
+    if (is_ready && clock_us >= self->status_us + STATUS_INTERVAL_US) {
         self->status_us = clock_us;
         emit_status(self, clock_us);
     }
@@ -134,32 +135,33 @@ static void on_served(struct application *self, uint8_t source, int64_t count, i
 }
 
 static void on_work(struct application *self, uint8_t source, const char *at, bool is_ready) {
-    const int64_t kind = copy_output_take_number(&at);
-    struct event event = event_of(self, SYSTEM_EVENT_APP_JOB, source, take_time_us(self, &at));
-    struct system_event *own = system_event(&event);
-    const int64_t merged = copy_output_take_number(&at);
+    const int64_t kind = instance_output_parse_number(&at);
+    struct event event = event_of(self, SYSTEM_EVENT_APP_JOB, source, parse_time_us(self, &at));
+    struct system_event *fields = system_event(&event);
+    const int64_t merged = instance_output_parse_number(&at);
     if (kind < WORK_PIECE || kind > WORK_ENDS || *at++ != '\t')
         return;
 
     self->has_matched[kind] = true;
     if (kind != WORK_BEGINS)
-        on_served(self, source, 1 + merged, own->printed_us, is_ready);
+        on_served(self, source, 1 + merged, fields->printed_us, is_ready);
     if (*at == '\t')
         return;
 
-    struct text job = text_in(work_line(&event)->job, WORK_JOB_BYTES);
+    struct text job = text_init(work_line(&event)->job, WORK_JOB_BYTES);
     text_add_n(&job, at, strcspn(at, "\t"));
-    own->work_kind = (uint8_t)kind;
-    job_history_complete_app(self->jobs, &event);
+    fields->work_kind = (uint8_t)kind;
+    job_history_annotate_app(self->jobs, &event);
 
     /* A worker can be quicker than the producer's line. */
-    self->has_paired |= kind == WORK_BEGINS ? own->job_past >= JOB_FINISHED : own->job_number > 0;
+    self->has_paired |=
+        kind == WORK_BEGINS ? fields->job_status >= JOB_FINISHED : fields->job_number > 0;
     emit(self, &event, is_ready);
 }
 
 static void on_other_line(struct application *self, uint8_t index, const char *line) {
     struct application_source *source = &self->source[index];
-    const int64_t now_us = ring_of(self)->now_us;
+    const int64_t now_us = network_of(self)->now_us;
     if (repeats_add(&source->errors, line, now_us) || index == APP_REQUESTS)
         add_pending(&source->failed, 1, now_us);
     text_copy(source->last_line, sizeof source->last_line, line);
@@ -167,11 +169,11 @@ static void on_other_line(struct application *self, uint8_t index, const char *l
 
 static void on_exit_line(struct application *self, uint8_t index, const char *at) {
     struct application_source *source = &self->source[index];
-    const uint8_t status = (uint8_t)copy_output_take_number(&at);
-    struct event event = event_of(self, SYSTEM_EVENT_APP_EXIT, index, take_time_us(self, &at));
+    const uint8_t status = (uint8_t)instance_output_parse_number(&at);
+    struct event event = event_of(self, SYSTEM_EVENT_APP_EXIT, index, parse_time_us(self, &at));
     system_event(&event)->exit_status = status;
-    text_copy(event.own_text, sizeof event.own_text, at);
-    ring_emit(ring_of(self), &event);
+    text_copy(event.custom_text, sizeof event.custom_text, at);
+    network_emit(network_of(self), &event);
 
     source->exits++;
     source->started_us = 0;
@@ -179,10 +181,11 @@ static void on_exit_line(struct application *self, uint8_t index, const char *at
         text_copy(source->last_line, sizeof source->last_line, at);
 }
 
-static void on_waits(struct application *self, const char *at) {
-    self->awaited_since_us = take_time_us(self, &at);
-    self->awaited = text_equal(at, "127.0.0.1") ? self->entry
-                                                : query_node_named(self->host, text_temp("%s", at));
+static void on_blocked(struct application *self, const char *at) {
+    self->blocked_since_us = parse_time_us(self, &at);
+    self->blocked_on = text_equal(at, "127.0.0.1")
+                           ? self->entry_node
+                           : query_node_named(self->host, text_temp("%s", at));
 }
 
 static const char *after_word(const char *line) {
@@ -191,40 +194,40 @@ static const char *after_word(const char *line) {
 }
 
 static void on_process_line(struct application *self, const char *line, bool is_ready) {
-    const int64_t index = copy_output_take_number(&line);
+    const int64_t index = instance_output_parse_number(&line);
     const char *rest = after_word(line);
     if (index < 0 || index >= APP_PROCESSES_MAX)
         return;
 
-    if (text_starts(line, "work "))
+    if (text_starts_with(line, "work "))
         on_work(self, (uint8_t)index, rest, is_ready);
-    else if (text_starts(line, "said "))
+    else if (text_starts_with(line, "said "))
         on_other_line(self, (uint8_t)index, rest);
-    else if (text_starts(line, "exit "))
+    else if (text_starts_with(line, "exit "))
         on_exit_line(self, (uint8_t)index, rest);
-    else if (text_starts(line, "started "))
-        self->source[index].started_us = ring_of(self)->now_us;
+    else if (text_starts_with(line, "started "))
+        self->source[index].started_us = network_of(self)->now_us;
 }
 
-void application_take_line(struct application *self, const char *line, bool is_ready) {
+void application_handle_line(struct application *self, const char *line, bool is_ready) {
     const char *rest = after_word(line);
 
-    if (text_starts(line, "process "))
+    if (text_starts_with(line, "process "))
         on_process_line(self, rest, is_ready);
-    else if (text_starts(line, "served "))
-        on_served(self, APP_REQUESTS, 1, take_time_us(self, &rest), is_ready);
-    else if (text_starts(line, "refused "))
+    else if (text_starts_with(line, "served "))
+        on_served(self, APP_REQUESTS, 1, parse_time_us(self, &rest), is_ready);
+    else if (text_starts_with(line, "refused "))
         on_other_line(self, APP_REQUESTS, rest);
-    else if (text_starts(line, "clock "))
-        on_clock(self, take_time_us(self, &rest), is_ready);
-    else if (text_starts(line, "waits "))
-        on_waits(self, rest);
+    else if (text_starts_with(line, "clock "))
+        on_clock(self, parse_time_us(self, &rest), is_ready);
+    else if (text_starts_with(line, "waits "))
+        on_blocked(self, rest);
     else if (text_equal(line, "answered"))
-        self->awaited = NODE_NONE;
-    else if (text_starts(line, "intermediary "))
+        self->blocked_on = NODE_NONE;
+    else if (text_starts_with(line, "intermediary "))
         text_copy(self->intermediary, sizeof self->intermediary, rest);
-    else if (text_starts(line, "warning "))
-        ring_note(ring_of(self), NOTE_WARNING, text_temp("your application %s", rest));
+    else if (text_starts_with(line, "warning "))
+        network_note(network_of(self), NOTE_WARNING, text_temp("your application %s", rest));
 }
 
 /* ---- the start ---- */
@@ -241,7 +244,7 @@ static uint8_t find_unstarted(const struct application *self) {
     for (uint8_t i = 0; i < count && !(count == 1 && has_worked(self, APP_REQUESTS)); i++) {
         const struct application_source *process = &self->source[i];
         const bool stays_up = process->started_us > 0 &&
-                              ring_of(self)->now_us - process->started_us >= PROCESS_START_US;
+                              network_of(self)->now_us - process->started_us >= PROCESS_START_US;
         if (!has_worked(self, i) && !stays_up &&
             (found == APP_SOURCES || process->exits > self->source[found].exits))
             found = i;
@@ -282,27 +285,27 @@ static bool has_started(const struct application *self) {
 /* Is it clear that the baseline will not be complete in time?  The run is then inconclusive. */
 static bool is_too_sparse(const struct application *self) {
     const struct app_baseline *baseline = &self->baseline;
-    const int64_t now_us = ring_of(self)->now_us;
+    const int64_t now_us = network_of(self)->now_us;
     const int64_t limit_us =
-        time_max(time_max(self->host->header.programs.patience_us, APP_LIMIT_US),
+        time_max(time_max(self->host->header.programs.wait_timeout_us, APP_LIMIT_US),
                  (APP_WINDOWS + 1) * baseline->idle_us);
 
-    return now_us - self->wanted_us > time_plus(limit_us, PROCESS_START_US) ||
+    return now_us - self->requested_us > time_plus(limit_us, PROCESS_START_US) ||
            (APP_WINDOWS - 1) * app_baseline_window_us(baseline) > limit_us;
 }
 
 bool application_await(struct application *self, uint8_t leader) {
     const struct node_set proxies = self->host->header.programs.kinds.declared[KIND_PROXY];
     const struct app_baseline *baseline = &self->baseline;
-    const int64_t now_us = ring_of(self)->now_us;
+    const int64_t now_us = network_of(self)->now_us;
     if (!setup_of(self)->has_app)
         return true;
 
-    if (self->stage == APPLICATION_UNWANTED) {
-        self->stage = APPLICATION_WANTED;
-        self->entry = set_is_empty(proxies) ? leader : set_first(proxies);
-        self->awaited = NODE_NONE;
-        self->wanted_us = now_us;
+    if (self->stage == APPLICATION_NOT_REQUESTED) {
+        self->stage = APPLICATION_REQUESTED;
+        self->entry_node = set_is_empty(proxies) ? leader : set_first(proxies);
+        self->blocked_on = NODE_NONE;
+        self->requested_us = now_us;
         self->baseline.idle_us = setup_of(self)->idle_us;
     }
 
@@ -345,17 +348,18 @@ static void describe_output(const struct application *self, struct text *out) {
 
 enum err application_check_start(const struct application *self, struct err_info *info) {
     const uint8_t count = setup_of(self)->app_count, process = find_unstarted(self);
-    const int64_t limit_us = time_max(self->host->header.programs.patience_us, START_US);
-    const int64_t waited_us = ring_of(self)->now_us - self->wanted_us;
+    const int64_t limit_us =
+        time_max(self->host->header.programs.wait_timeout_us, START_TIMEOUT_US);
+    const int64_t waited_us = network_of(self)->now_us - self->requested_us;
 
     /* One process may rightly exit until another one is up. */
-    const bool keeps_exiting =
-        process != APP_SOURCES && self->source[process].exits >= EXITS_MOST &&
-        self->source[process].started_us == 0 && (count == 1 || waited_us >= PROCESS_START_US);
+    const bool keeps_exiting = process != APP_SOURCES && self->source[process].exits >= EXITS_MAX &&
+                               self->source[process].started_us == 0 &&
+                               (count == 1 || waited_us >= PROCESS_START_US);
     if (!keeps_exiting && (waited_us < limit_us || has_started(self)))
         return ERR_NONE;
 
-    struct text text = text_in(info->text, sizeof info->text);
+    struct text text = text_init(info->text, sizeof info->text);
     text_add(&text, "the cluster serves, but ");
     if (keeps_exiting && count > 1)
         text_addf(&text, "%s has not started", app_source_name(count, process).data);

@@ -18,9 +18,9 @@
 #include "systems/workload/repeats.h"
 
 enum application_stage {
-    APPLICATION_UNWANTED, /* there is none, or the cluster does not serve yet */
-    APPLICATION_WANTED,   /* the owner is to start its sandbox, and to set the next stage */
-    APPLICATION_RUNS,
+    APPLICATION_NOT_REQUESTED, /* there is none, or the cluster does not serve yet */
+    APPLICATION_REQUESTED,     /* the owner is to start its sandbox, and to set the next stage */
+    APPLICATION_RUNNING,
 };
 
 /* Successes or errors that have no event yet. */
@@ -46,15 +46,15 @@ struct application {
     struct job_history *jobs;
     const struct app_flows *flows;
     enum application_stage stage;
-    uint8_t entry;                            /* the node to which {host} and localhost lead */
-    int64_t wanted_us, flushed_us, status_us; /* the last two as of the last such events */
+    uint8_t entry_node;                          /* the node to which {host} and localhost lead */
+    int64_t requested_us, flushed_us, status_us; /* the last two as of the last such events */
     struct app_baseline baseline;
     struct application_source source[APP_SOURCES];
     bool has_matched[WORK_ENDS + 1]; /* by enum work_kind */
     bool has_paired;                 /* some job has had both of its lines */
 
-    uint8_t awaited; /* the node on which a connection waits, or NODE_NONE */
-    int64_t awaited_since_us;
+    uint8_t blocked_on; /* the node on which a connection waits, or NODE_NONE */
+    int64_t blocked_since_us;
     char intermediary[APP_PROCESS_NAME_BYTES]; /* see network/intermediary.h */
 };
 
@@ -63,7 +63,7 @@ struct application {
 bool application_await(struct application *self, uint8_t leader);
 /* Takes a line of its sandbox, and emits at most 2 * APP_SOURCES + 1 events.  `is_ready`: the
  * cluster has started. */
-void application_take_line(struct application *self, const char *line, bool is_ready);
+void application_handle_line(struct application *self, const char *line, bool is_ready);
 
 /* Adds what its start waits for. */
 void application_describe_start(const struct application *self, struct text *out);

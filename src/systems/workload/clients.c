@@ -23,8 +23,8 @@ _Static_assert(BATCH_US + WRITES_GAP_US <= WRITES_LAG_US, "or writes would seem 
 /* ---- events ----------------------------------------------------------------------------- */
 
 /* Returns the event for a batch of this node or client, and empties the batch. */
-static struct event take_batch(const struct clients *self, struct batch *batch,
-                               enum system_event_kind kind, uint8_t node) {
+static struct event flush_batch(const struct clients *self, struct batch *batch,
+                                enum system_event_kind kind, uint8_t node) {
     struct event event;
     system_event_make(&event, self->now_us, kind, node_of_client(node));
     system_event(&event)->write_count = batch->count;
@@ -42,7 +42,7 @@ static bool emit(struct clients *self, enum system_event_kind kind, uint8_t node
     if (batch->count == 0)
         return false;
 
-    struct event event = take_batch(self, batch, kind, node);
+    struct event event = flush_batch(self, batch, kind, node);
     system_event(&event)->by_leader = by_leader;
     self->sink->put(self->sink, &event);
     return true;
@@ -54,10 +54,10 @@ static bool emit_served(struct clients *self, enum system_event_kind kind, uint8
     if (batch->count == 0)
         return false;
 
-    struct event event = take_batch(self, batch, SYSTEM_EVENT_SERVED, client);
-    struct system_event *own = system_event(&event);
-    own->is_lost = kind == SYSTEM_EVENT_LOST;
-    own->asked_us = own->is_lost ? 0 : batch->asked_us;
+    struct event event = flush_batch(self, batch, SYSTEM_EVENT_SERVED, client);
+    struct system_event *fields = system_event(&event);
+    fields->is_lost = kind == SYSTEM_EVENT_LOST;
+    fields->requested_us = fields->is_lost ? 0 : batch->invoked_us;
     self->sink->put(self->sink, &event);
     return true;
 }
@@ -71,39 +71,41 @@ static void emit_all(struct clients *self, enum system_event_kind kind) {
 }
 
 /* Writes that are less than WRITES_GAP_US (half a second) apart belong together. */
-static bool follows_gap(const struct batch *batch, const struct written *write) {
+static bool follows_gap(const struct batch *batch, const struct write_record *write) {
     return llabs(write->acknowledged_us - batch->until_us) > WRITES_GAP_US;
 }
 
-static void extend(struct batch *batch, const struct written *write) {
+static void extend(struct batch *batch, const struct write_record *write) {
     const int64_t t_us = write->acknowledged_us;
     if (batch->count == 0 || t_us < batch->from_us)
         batch->from_us = t_us;
     if (batch->count == 0 || t_us > batch->until_us)
         batch->until_us = t_us;
 
-    batch->asked_us = write->asked_us;
+    batch->invoked_us = write->invoked_us;
     batch->count++;
 }
 
 /* Adds a write to its two batches of this kind.  One in which it follows a gap in time is emitted
  * first.  Returns how many events that has made. */
-static int add(struct clients *self, enum system_event_kind kind, const struct written *write) {
-    struct batch *of_node = &self->batch[kind == SYSTEM_EVENT_LOST][write->node][write->by_leader];
-    struct batch *of_client = &self->served[kind == SYSTEM_EVENT_LOST][write->client];
+static int add_to_batches(struct clients *self, enum system_event_kind kind,
+                          const struct write_record *write) {
+    struct batch *node_batch =
+        &self->batch[kind == SYSTEM_EVENT_LOST][write->node][write->by_leader];
+    struct batch *client_batch = &self->served[kind == SYSTEM_EVENT_LOST][write->client];
     int events = 0;
-    if (follows_gap(of_node, write))
+    if (follows_gap(node_batch, write))
         events += emit(self, kind, write->node, write->by_leader);
-    if (follows_gap(of_client, write))
+    if (follows_gap(client_batch, write))
         events += emit_served(self, kind, write->client);
 
-    extend(of_node, write);
-    extend(of_client, write);
+    extend(node_batch, write);
+    extend(client_batch, write);
     return events;
 }
 
 void clients_free(struct clients *self) {
-    free(self->written);
+    free(self->writes);
     lookups_free(&self->lookups);
 }
 
@@ -111,26 +113,27 @@ void clients_free(struct clients *self) {
 
 size_t clients_next_write(struct clients *self, uint8_t client) {
     struct client *writer = &self->client[client];
-    if (writer->number != 0 || self->now_us < writer->write_us || !set_is_empty(self->apart))
+    if (writer->pending_number != 0 || self->now_us < writer->next_write_us ||
+        !set_is_empty(self->separated))
         return 0;
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 1024;
-        struct written *written = realloc(self->written, capacity * sizeof *written);
-        self->no_memory |= written == NULL;
-        if (written == NULL)
+        struct write_record *write_record = realloc(self->writes, capacity * sizeof *write_record);
+        self->out_of_memory |= write_record == NULL;
+        if (write_record == NULL)
             return 0;
 
-        self->written = written;
+        self->writes = write_record;
         self->capacity = capacity;
     }
 
     /* Asked for now, not yet acknowledged or found, and counted for the client's own node. */
-    self->written[self->count] = (struct written){
-        .asked_us = self->now_us, .acknowledged_us = TIME_NEVER, .client = client, .node = client
+    self->writes[self->count] = (struct write_record){
+        .invoked_us = self->now_us, .acknowledged_us = TIME_NEVER, .client = client, .node = client
     };
-    writer->write_us = (self->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
-    writer->number = ++self->count;
-    return writer->number;
+    writer->next_write_us = (self->now_us / WRITE_EVERY_US + 1) * WRITE_EVERY_US;
+    writer->pending_number = ++self->count;
+    return writer->pending_number;
 }
 
 int64_t clients_next_tick_us(int64_t now_us, bool has_started) {
@@ -138,33 +141,35 @@ int64_t clients_next_tick_us(int64_t now_us, bool has_started) {
     return now_us + WRITE_EVERY_US - (now_us + shift_us) % WRITE_EVERY_US;
 }
 
-void clients_wrote(struct clients *self, uint8_t client, bool acknowledged, uint8_t leader) {
-    const size_t number = self->client[client].number;
-    self->client[client].number = 0;
-    /* The number is 0 if clients_forget() or clients_read_apart() has dropped the write. */
+void clients_complete_write(struct clients *self, uint8_t client, bool acknowledged,
+                            uint8_t leader) {
+    const size_t number = self->client[client].pending_number;
+    self->client[client].pending_number = 0;
+    /* The number is 0 if clients_forget() or clients_read_separately() has dropped the write. */
     if (number == 0 || !acknowledged)
         return;
 
-    struct written *write = &self->written[number - 1];
-    self->client[client].acknowledged = number;
+    struct write_record *write = &self->writes[number - 1];
+    self->client[client].last_acknowledged = number;
     write->acknowledged_us = self->now_us;
     write->by_leader = leader != NODE_NONE;
     if (write->by_leader)
         write->node = leader;
-    if (write->asked_us > self->newest_us)
-        self->newest_us = write->asked_us;
+    if (write->invoked_us > self->newest_us)
+        self->newest_us = write->invoked_us;
 
     const bool is_recovery = follows_gap(&self->batch[0][write->node][write->by_leader], write) ||
                              follows_gap(&self->served[0][client], write);
-    (void)add(self, SYSTEM_EVENT_ACKNOWLEDGED, write);
+    (void)add_to_batches(self, SYSTEM_EVENT_ACKNOWLEDGED, write);
     if (is_recovery)
         emit_all(self, SYSTEM_EVENT_ACKNOWLEDGED); /* it is reported at once */
 }
 
 void clients_forget(struct clients *self, uint8_t client) {
-    self->client[client] = (struct client){ .acknowledged = self->client[client].acknowledged };
+    self->client[client] =
+        (struct client){ .last_acknowledged = self->client[client].last_acknowledged };
     lookups_forget(&self->lookups, client);
-    clients_want_read(self);
+    clients_request_read(self);
 }
 
 /* ---- looking up ------------------------------------------------------------------------- */
@@ -172,10 +177,10 @@ void clients_forget(struct clients *self, uint8_t client) {
 /* Returns the last acknowledged number of a client, if that is among the newest of all and not
  * known to be lost; or else 0. */
 static size_t recent_number(const struct clients *self, uint8_t client) {
-    const size_t number = self->client[client].acknowledged;
-    if (number == 0 || self->written[number - 1].is_lost)
+    const size_t number = self->client[client].last_acknowledged;
+    if (number == 0 || self->writes[number - 1].is_lost)
         return 0;
-    return self->written[number - 1].asked_us + WRITES_GAP_US >= self->newest_us ? number : 0;
+    return self->writes[number - 1].invoked_us + WRITES_GAP_US >= self->newest_us ? number : 0;
 }
 
 size_t clients_next_lookup(struct clients *self, uint8_t client) {
@@ -183,7 +188,7 @@ size_t clients_next_lookup(struct clients *self, uint8_t client) {
      * by a deposed leader, and so would those of any single one, which may be on the same side. */
     uint8_t *writer = &self->lookups.reader[client].writer;
     size_t number = 0;
-    if (!lookups_is_due(&self->lookups, client, self->now_us) || !set_is_empty(self->apart))
+    if (!lookups_is_due(&self->lookups, client, self->now_us) || !set_is_empty(self->separated))
         return 0;
 
     for (int i = 0; i < CLIENTS_MAX && number == 0; i++) {
@@ -198,117 +203,119 @@ size_t clients_next_lookup(struct clients *self, uint8_t client) {
     return number;
 }
 
-void clients_looked_up(struct clients *self, uint8_t client, enum lookup_answer answer,
-                       uint8_t server) {
-    self->no_memory |= !lookups_end(&self->lookups, client, answer, server, self->now_us);
+void clients_complete_lookup(struct clients *self, uint8_t client, enum lookup_result result,
+                             uint8_t server) {
+    self->out_of_memory |= !lookups_end(&self->lookups, client, result, server, self->now_us);
 }
 
 /* Tells what the reading, whose losses have been reported, knows of a number. */
-static enum write_fate fate_of(const void *context, size_t number) {
+static enum write_outcome outcome_of(const void *context, size_t number) {
     const struct clients *self = context;
-    const struct written *write = &self->written[number - 1];
-    if (write->acknowledged_us > self->reading.until_us)
+    const struct write_record *write = &self->writes[number - 1];
+    if (write->acknowledged_us > self->read_round.until_us)
         return WRITES_NONE;
-    return write->is_lost ? WRITES_LOST : WRITES_KEPT;
+    return write->is_lost ? WRITES_LOST : WRITES_DURABLE;
 }
 
 /* ---- reading ---------------------------------------------------------------------------- */
 
-static void want_read_after(struct clients *self, int64_t delay_us) {
-    self->wanted_us = self->now_us;
-    self->due_us = time_max(self->due_us, self->now_us + delay_us);
-    if (self->reading.judged == 0)
-        self->reading = (struct reading){ .judged = 0 };
+static void request_read_after(struct clients *self, int64_t delay_us) {
+    self->read_requested_us = self->now_us;
+    self->read_due_us = time_max(self->read_due_us, self->now_us + delay_us);
+    if (self->read_round.checked_count == 0)
+        self->read_round = (struct read_round){ .checked_count = 0 };
 }
 
-void clients_want_read(struct clients *self) {
-    want_read_after(self, READ_AFTER_US);
+void clients_request_read(struct clients *self) {
+    request_read_after(self, READ_DELAY_US);
 }
 
-void clients_want_prompt_read(struct clients *self) {
-    want_read_after(self, REPLICATION_US);
+void clients_request_prompt_read(struct clients *self) {
+    request_read_after(self, REPLICATION_US);
 }
 
-void clients_read_apart(struct clients *self, struct node_set leaders) {
+void clients_read_separately(struct clients *self, struct node_set leaders) {
     /* The separation may send a client to another leader.  So what is under way no longer
      * counts. */
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
-        self->client[client].number = 0;
+        self->client[client].pending_number = 0;
         lookups_forget(&self->lookups, client);
     }
 
-    self->apart = leaders;
-    clients_want_read(self);
+    self->separated = leaders;
+    clients_request_read(self);
 }
 
 /* Has the reading lasted longer than READ_TIMEOUT_US? */
-static bool is_late(const struct clients *self) {
-    return self->now_us > self->reading.begun_us + READ_TIMEOUT_US;
+static bool has_timed_out(const struct clients *self) {
+    return self->now_us > self->read_round.begun_us + READ_TIMEOUT_US;
 }
 
-struct node_set clients_next_reads(struct clients *self, struct node_set able,
+struct node_set clients_next_reads(struct clients *self, struct node_set available,
                                    struct node_set leader) {
-    /* A wanted reading begins, with the clients in `able`, once a write has been acknowledged that
-     * was asked for after due_us. */
-    struct reading *reading = &self->reading;
+    /* A wanted reading begins, with the clients in `available`, once a write has been acknowledged
+     * that was asked for after read_due_us. */
+    struct read_round *read_round = &self->read_round;
     struct node_set next = SET_EMPTY;
-    if (set_is_empty(reading->readers) && !set_is_empty(self->apart)) {
-        if (self->wanted_us == 0 || self->now_us < self->due_us)
+    if (set_is_empty(read_round->readers) && !set_is_empty(self->separated)) {
+        if (self->read_requested_us == 0 || self->now_us < self->read_due_us)
             return next;
-        *reading = (struct reading){ self->apart, self->apart, .begun_us = self->now_us,
-                                     .until_us = self->now_us - REPLICATION_US };
-    } else if (set_is_empty(reading->readers)) {
-        if (self->wanted_us == 0 || self->newest_us < self->due_us)
+        *read_round =
+            (struct read_round){ self->separated, self->separated, .begun_us = self->now_us,
+                                 .until_us = self->now_us - REPLICATION_US };
+    } else if (set_is_empty(read_round->readers)) {
+        if (self->read_requested_us == 0 || self->newest_us < self->read_due_us)
             return next;
-        *reading = (struct reading){ .readers = able,
-                                     .leader = leader,
-                                     .begun_us = self->now_us,
-                                     .until_us = self->newest_us - REPLICATION_US };
+        *read_round = (struct read_round){ .readers = available,
+                                           .leader = leader,
+                                           .begun_us = self->now_us,
+                                           .until_us = self->newest_us - REPLICATION_US };
     }
 
     if (self->stores_nothing)
-        reading->fresh = reading->readers;
+        read_round->fresh = read_round->readers;
 
-    const struct node_set open =
-        set_minus(reading->readers, set_or(reading->asked, reading->fresh));
-    for (uint8_t i = 0; i < NODES_MAX && !is_late(self); i++) {
-        if (!set_has(open, i) || self->now_us < self->client[i].read_us)
+    const struct node_set pending =
+        set_minus(read_round->readers, set_union(read_round->in_flight, read_round->fresh));
+    for (uint8_t i = 0; i < NODES_MAX && !has_timed_out(self); i++) {
+        if (!set_has(pending, i) || self->now_us < self->client[i].next_read_us)
             continue;
-        self->client[i].reads++;
-        self->client[i].reading_us = self->now_us;
+        self->client[i].reads_in_flight++;
+        self->client[i].read_started_us = self->now_us;
         next = set_with(next, i);
     }
 
     /* A new read replaces all that its client has found before. */
     for (size_t i = 0; i < self->count && !set_is_empty(next); i++) {
-        self->written[i].found_by = set_minus(self->written[i].found_by, next);
-        self->written[i].repeated_for = set_minus(self->written[i].repeated_for, next);
+        self->writes[i].found_by = set_minus(self->writes[i].found_by, next);
+        self->writes[i].duplicated_in = set_minus(self->writes[i].duplicated_in, next);
     }
 
-    reading->asked = set_or(reading->asked, next);
-    reading->whole = set_minus(reading->whole, next);
+    read_round->in_flight = set_union(read_round->in_flight, next);
+    read_round->complete = set_minus(read_round->complete, next);
     return next;
 }
 
-void clients_found(struct clients *self, uint8_t client, uint64_t number) {
-    if (self->client[client].reads != 1 || number == 0 || number > self->count)
+void clients_record_found(struct clients *self, uint8_t client, uint64_t number) {
+    if (self->client[client].reads_in_flight != 1 || number == 0 || number > self->count)
         return;
 
-    struct written *write = &self->written[number - 1];
+    struct write_record *write = &self->writes[number - 1];
     if (set_has(write->found_by, client))
-        write->repeated_for = set_with(write->repeated_for, client);
+        write->duplicated_in = set_with(write->duplicated_in, client);
     write->found_by = set_with(write->found_by, client);
 }
 
 /* Does the client's read lack all that some node has acknowledged since the time that the reading
  * judges?  Where many lead, a read may be up to date with one of them and lag behind another. */
 static bool lags_behind_some(const struct clients *self, uint8_t client) {
-    const struct reading *reading = &self->reading;
+    const struct read_round *read_round = &self->read_round;
     struct node_set writers = SET_EMPTY, seen = SET_EMPTY;
 
-    for (size_t i = self->count; i > 0 && self->written[i - 1].asked_us > reading->until_us; i--) {
-        const struct written *write = &self->written[i - 1];
-        if (write->acknowledged_us <= reading->begun_us)
+    for (size_t i = self->count; i > 0 && self->writes[i - 1].invoked_us > read_round->until_us;
+         i--) {
+        const struct write_record *write = &self->writes[i - 1];
+        if (write->acknowledged_us <= read_round->begun_us)
             writers = set_with(writers, write->node);
         if (write->acknowledged_us != TIME_NEVER && set_has(write->found_by, client))
             seen = set_with(seen, write->node);
@@ -317,28 +324,29 @@ static bool lags_behind_some(const struct clients *self, uint8_t client) {
     return !set_is_empty(set_minus(writers, seen));
 }
 
-void clients_read(struct clients *self, uint8_t client, bool whole) {
-    struct reading *reading = &self->reading;
-    if (--self->client[client].reads > 0 || !set_has(reading->asked, client))
+void clients_complete_read(struct clients *self, uint8_t client, bool complete) {
+    struct read_round *read_round = &self->read_round;
+    if (--self->client[client].reads_in_flight > 0 || !set_has(read_round->in_flight, client))
         return;
 
-    self->client[client].read_us = self->now_us + US_PER_S;
-    reading->asked = set_without(reading->asked, client);
-    if (!whole)
+    self->client[client].next_read_us = self->now_us + US_PER_S;
+    read_round->in_flight = set_without(read_round->in_flight, client);
+    if (!complete)
         return;
 
-    reading->whole = set_with(reading->whole, client);
+    read_round->complete = set_with(read_round->complete, client);
     /* A leader does not lag, even if no client writes to it any more. */
-    if (set_has(self->apart, client))
-        reading->fresh = set_with(reading->fresh, client);
+    if (set_has(self->separated, client))
+        read_round->fresh = set_with(read_round->fresh, client);
 
     if (self->has_many_leaders && lags_behind_some(self, client))
         return;
 
     /* Numbers are in the order of asking, so those after until_us are at the end. */
-    for (size_t i = self->count; i > 0 && self->written[i - 1].asked_us > reading->until_us; i--) {
-        if (set_has(self->written[i - 1].found_by, client))
-            reading->fresh = set_with(reading->fresh, client);
+    for (size_t i = self->count; i > 0 && self->writes[i - 1].invoked_us > read_round->until_us;
+         i--) {
+        if (set_has(self->writes[i - 1].found_by, client))
+            read_round->fresh = set_with(read_round->fresh, client);
     }
 }
 
@@ -346,16 +354,16 @@ void clients_read(struct clients *self, uint8_t client, bool whole) {
  * timeout, all must be fresh.  After it, the fresh ones count, and the leader's if it is whole;
  * if none is fresh, all whole ones do. */
 static struct node_set valid_readers(const struct clients *self) {
-    const struct reading *reading = &self->reading;
-    if (!is_late(self) || !set_is_empty(self->apart))
-        return set_equal(reading->fresh, reading->readers) ? reading->fresh : SET_EMPTY;
+    const struct read_round *read_round = &self->read_round;
+    if (!has_timed_out(self) || !set_is_empty(self->separated))
+        return set_equal(read_round->fresh, read_round->readers) ? read_round->fresh : SET_EMPTY;
 
     const struct node_set trusted =
-        set_is_empty(reading->fresh) ? reading->readers : reading->leader;
+        set_is_empty(read_round->fresh) ? read_round->readers : read_round->leader;
     /* Wait for a read that would count and is still under way. */
-    if (!set_is_empty(set_and(reading->asked, trusted)))
+    if (!set_is_empty(set_intersect(read_round->in_flight, trusted)))
         return SET_EMPTY;
-    return set_or(reading->fresh, set_and(reading->whole, trusted));
+    return set_union(read_round->fresh, set_intersect(read_round->complete, trusted));
 }
 
 /* Goes on through the acknowledged writes, and reports those that any of `readers` has not found
@@ -363,21 +371,21 @@ static struct node_set valid_readers(const struct clients *self) {
  * on.
  * A "step" is one hold of the cluster's lock, which may emit only so many events. */
 static bool report_lost(struct clients *self, struct node_set readers) {
-    for (int events = 0; self->reading.judged < self->count;) {
+    for (int events = 0; self->read_round.checked_count < self->count;) {
         /* Stop while the two events that the next write can add still fit. */
         if (events + 2 > 2 * CLIENTS_MAX)
             return false;
 
-        struct written *write = &self->written[self->reading.judged++];
+        struct write_record *write = &self->writes[self->read_round.checked_count++];
         /* Skip what is too young to judge, and with TIME_NEVER what is unacknowledged. */
-        if (write->is_lost || write->acknowledged_us > self->reading.until_us)
+        if (write->is_lost || write->acknowledged_us > self->read_round.until_us)
             continue;
         /* A write that all have found ends the run of lost ones before it. */
         if (set_is_empty(set_minus(readers, write->found_by))) {
             events += emit(self, SYSTEM_EVENT_LOST, write->node, write->by_leader);
             events += emit_served(self, SYSTEM_EVENT_LOST, write->client);
         } else {
-            events += add(self, SYSTEM_EVENT_LOST, write);
+            events += add_to_batches(self, SYSTEM_EVENT_LOST, write);
             write->is_lost = true;
         }
     }
@@ -387,26 +395,27 @@ static bool report_lost(struct clients *self, struct node_set readers) {
 }
 
 /* Returns which acknowledged writes the last read of this client has not found. */
-static struct write_lack lack_of(const struct clients *self, uint8_t client) {
-    struct write_lack lack = { 0 };
+static struct missing_writes missing_writes(const struct clients *self, uint8_t client) {
+    struct missing_writes missing = { 0 };
     for (size_t i = 0; i < self->count; i++) {
-        const struct written *write = &self->written[i];
-        if (write->acknowledged_us > self->reading.until_us || set_has(write->found_by, client))
+        const struct write_record *write = &self->writes[i];
+        if (write->acknowledged_us > self->read_round.until_us || set_has(write->found_by, client))
             continue;
 
-        if (lack.count++ == 0 || write->acknowledged_us < lack.from_us)
-            lack.from_us = write->acknowledged_us;
-        lack.until_us = time_max(lack.until_us, write->acknowledged_us);
+        if (missing.count++ == 0 || write->acknowledged_us < missing.from_us)
+            missing.from_us = write->acknowledged_us;
+        missing.until_us = time_max(missing.until_us, write->acknowledged_us);
     }
 
-    return lack;
+    return missing;
 }
 
 /* Returns the one of these leaders that lacks fewest writes. */
 static uint8_t most_complete(const struct clients *self, struct node_set leaders) {
     uint8_t best = set_first(leaders);
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (set_has(leaders, node) && lack_of(self, node).count < lack_of(self, best).count)
+        if (set_has(leaders, node) &&
+            missing_writes(self, node).count < missing_writes(self, best).count)
             best = node;
     }
 
@@ -414,31 +423,31 @@ static uint8_t most_complete(const struct clients *self, struct node_set leaders
 }
 
 /* Emits a LACKS event for each leader that has been read on its own. */
-static void report_lacks(struct clients *self) {
+static void report_missing_writes(struct clients *self) {
     for (uint8_t node = 0; node < NODES_MAX && !self->stores_nothing; node++) {
-        if (!set_has(set_and(self->apart, self->reading.fresh), node))
+        if (!set_has(set_intersect(self->separated, self->read_round.fresh), node))
             continue;
 
-        const struct write_lack lack = lack_of(self, node);
+        const struct missing_writes missing = missing_writes(self, node);
         struct event event;
-        system_event_make(&event, self->now_us, SYSTEM_EVENT_LACKS, node);
-        system_event(&event)->write_count = (uint32_t)lack.count;
-        event.span_from_us = lack.from_us;
-        event.span_until_us = lack.until_us;
+        system_event_make(&event, self->now_us, SYSTEM_EVENT_MISSING_WRITES, node);
+        system_event(&event)->write_count = (uint32_t)missing.count;
+        event.span_from_us = missing.from_us;
+        event.span_until_us = missing.until_us;
         self->sink->put(self->sink, &event);
     }
 }
 
 /* Reports the writes, acknowledged or not, that one of `readers` is the first to find twice. */
-static void report_repeated(struct clients *self, struct node_set readers) {
+static void report_duplicates(struct clients *self, struct node_set readers) {
     struct event event;
     system_event_make(&event, self->now_us, SYSTEM_EVENT_REPEATED, NODE_NONE);
     for (size_t i = 0; i < self->count; i++) {
-        struct written *write = &self->written[i];
-        if (write->is_repeated || set_is_empty(set_and(write->repeated_for, readers)))
+        struct write_record *write = &self->writes[i];
+        if (write->is_duplicated || set_is_empty(set_intersect(write->duplicated_in, readers)))
             continue;
 
-        write->is_repeated = true;
+        write->is_duplicated = true;
         system_event(&event)->write_count++;
     }
 
@@ -448,59 +457,62 @@ static void report_repeated(struct clients *self, struct node_set readers) {
 
 struct node_set clients_report(struct clients *self) {
     /* Only a reading tells whether a read that has missed a write was stale. */
-    if (self->wanted_us == 0 && set_is_empty(self->apart) && lookups_have_missed(&self->lookups))
-        clients_want_read(self);
+    if (self->read_requested_us == 0 && set_is_empty(self->separated) &&
+        lookups_has_pending_miss(&self->lookups))
+        clients_request_read(self);
 
     const struct node_set readers = valid_readers(self);
-    struct reading *reading = &self->reading;
+    struct read_round *read_round = &self->read_round;
     struct event event;
-    struct system_event *own = system_event(&event);
+    struct system_event *fields = system_event(&event);
     /* Before a reading's result, all writes that it may call lost must have been reported. */
     if (!set_is_empty(readers) || self->now_us - self->reported_us >= BATCH_US) {
         emit_all(self, SYSTEM_EVENT_ACKNOWLEDGED);
         self->reported_us = self->now_us;
     }
 
-    const bool is_apart = !set_is_empty(self->apart);
-    const struct node_set failed = set_minus(reading->readers, is_apart ? reading->fresh : readers);
+    const bool is_separated = !set_is_empty(self->separated);
+    const struct node_set failed =
+        set_minus(read_round->readers, is_separated ? read_round->fresh : readers);
     if (set_is_empty(readers)) {
-        if (!is_late(self) || !set_is_empty(reading->asked))
+        if (!has_timed_out(self) || !set_is_empty(read_round->in_flight))
             return SET_EMPTY;
 
         /* Leaders that could be read tell what they lack, but not what is lost. */
-        report_lacks(self);
-        if (is_apart && !set_is_empty(reading->readers))
-            self->wanted_us = 0;
-        *reading = (struct reading){ .judged = 0 }; /* all reads have failed: others begin */
+        report_missing_writes(self);
+        if (is_separated && !set_is_empty(read_round->readers))
+            self->read_requested_us = 0;
+        *read_round =
+            (struct read_round){ .checked_count = 0 }; /* all reads have failed: others begin */
         return failed;
     }
 
-    if (set_is_empty(reading->fresh)) {
+    if (set_is_empty(read_round->fresh)) {
         /* Reads that stay stale also lack what was acknowledged while they were being repeated. */
         int64_t first_us = TIME_NEVER;
         for (uint8_t i = 0; i < NODES_MAX; i++)
             if (set_has(readers, i))
-                first_us = time_min(first_us, self->client[i].reading_us);
-        reading->until_us = first_us - REPLICATION_US;
+                first_us = time_min(first_us, self->client[i].read_started_us);
+        read_round->until_us = first_us - REPLICATION_US;
     }
 
     if (!self->stores_nothing &&
-        !report_lost(self, is_apart ? set_of(most_complete(self, readers)) : readers))
+        !report_lost(self, is_separated ? set_of(most_complete(self, readers)) : readers))
         return SET_EMPTY;
-    if (!lookups_report(&self->lookups, fate_of, self, self->sink, self->now_us))
+    if (!lookups_report(&self->lookups, outcome_of, self, self->sink, self->now_us))
         return SET_EMPTY;
 
-    report_lacks(self);
-    report_repeated(self, readers);
+    report_missing_writes(self);
+    report_duplicates(self, readers);
     system_event_make(&event, self->now_us, SYSTEM_EVENT_READ, NODE_NONE);
-    own->readers = self->stores_nothing ? SET_EMPTY : readers;
-    own->checked_until_us = reading->until_us;
-    own->read_count = self->lookups.answered;
+    fields->readers = self->stores_nothing ? SET_EMPTY : readers;
+    fields->checked_until_us = read_round->until_us;
+    fields->read_count = self->lookups.completed_count;
     self->sink->put(self->sink, &event);
     /* A fault after until_us still needs a reading of its own. */
-    if (self->wanted_us <= reading->until_us)
-        self->wanted_us = 0;
+    if (self->read_requested_us <= read_round->until_us)
+        self->read_requested_us = 0;
 
-    *reading = (struct reading){ .judged = 0 };
+    *read_round = (struct read_round){ .checked_count = 0 };
     return failed;
 }

@@ -21,7 +21,7 @@ static struct event result_event(const struct comparison *self, uint8_t node,
     struct event event;
     system_event_make(&event, self->clients->now_us, SYSTEM_EVENT_COMPARED, node);
     system_event(&event)->comparison_result = (uint8_t)result;
-    text_copy(event.own_text, sizeof event.own_text, reason);
+    text_copy(event.custom_text, sizeof event.custom_text, reason);
     return event;
 }
 
@@ -41,7 +41,7 @@ void comparison_end_if_complete(struct comparison *self, struct node_set members
     self->is_active &= !set_is_empty(set_minus(members, self->matched));
 }
 
-void comparison_role_changes(struct comparison *self, uint8_t node) {
+void comparison_on_role_change(struct comparison *self, uint8_t node) {
     self->member[node].since_us = self->clients->now_us;
     if (!self->is_active || !set_has(self->matched, node))
         return;
@@ -70,37 +70,37 @@ static void begin_read(struct comparison *self, uint8_t node) {
 
     member->read = (struct replica_read){ .begun_us = clients->now_us, .last_number = last_number };
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
-        member->read.in_flight[client] = clients->client[client].number;
+        member->read.in_flight[client] = clients->client[client].pending_number;
     for (size_t i = 0; i < clients->count; i++)
-        clients->written[i].copies[node] = 0;
+        clients->writes[i].stored_count[node] = 0;
     self->reading = set_with(self->reading, node);
 }
 
 static void fail_read(struct replica_read *read, const char *error) {
-    read->answer = COMPARISON_FAILED;
+    read->result = COMPARISON_FAILED;
     text_copy(read->error, sizeof read->error, error);
 }
 
-void comparison_take_line(struct comparison *self, uint8_t node, const char *line) {
+void comparison_handle_line(struct comparison *self, uint8_t node, const char *line) {
     struct replica_read *read = &self->member[node].read;
     char word[24] = "", rest[2] = "";
     uint64_t number;
-    const int words = sscanf(line, "%23s %1s", word, rest);
-    if (words < 1 || read->answer == COMPARISON_FAILED)
+    const int word_count = sscanf(line, "%23s %1s", word, rest);
+    if (word_count < 1 || read->result == COMPARISON_FAILED)
         return;
 
-    if (words == 1 && text_equal(word, "in-sync")) {
-        read->answer = COMPARISON_IN_SYNC;
-    } else if (words == 1 && text_equal(word, "no-data")) {
-        read->answer = COMPARISON_NO_DATA;
-    } else if (words > 1 || !text_parse_uint(word, strlen(word), &number)) {
+    if (word_count == 1 && text_equal(word, "in-sync")) {
+        read->result = COMPARISON_IN_SYNC;
+    } else if (word_count == 1 && text_equal(word, "no-data")) {
+        read->result = COMPARISON_NO_DATA;
+    } else if (word_count > 1 || !text_parse_uint(word, strlen(word), &number)) {
         struct text shown = text_local(61);
         redact_add(&shown, line, strlen(line));
         fail_read(read,
                   text_temp("expected a number, `in-sync` or `no-data`, but got `%s`", shown.data));
     } else if (number > 0 && number <= self->clients->count) {
-        uint8_t *copies = &self->clients->written[number - 1].copies[node];
-        *copies += *copies < UINT8_MAX;
+        uint8_t *counts = &self->clients->writes[number - 1].stored_count[node];
+        *counts += *counts < UINT8_MAX;
     }
 }
 
@@ -115,28 +115,28 @@ void comparison_end_read(struct comparison *self, uint8_t node, const char *erro
 
 static bool was_in_flight(const struct replica_read *read, const struct clients *clients,
                           size_t number) {
-    return read->in_flight[clients->written[number - 1].client] == number;
+    return read->in_flight[clients->writes[number - 1].client] == number;
 }
 
 static struct event compare(const struct comparison *self, uint8_t node, uint8_t leader) {
     const struct replica_read *read = &self->member[node].read;
     struct event event = result_event(self, node, COMPARISON_EQUAL, "");
-    struct system_event *own = system_event(&event);
+    struct system_event *fields = system_event(&event);
 
     for (size_t number = 1; number <= read->last_number; number++) {
-        const uint8_t *copies = self->clients->written[number - 1].copies;
+        const uint8_t *counts = self->clients->writes[number - 1].stored_count;
         if (was_in_flight(read, self->clients, number))
             continue;
 
-        own->write_count += copies[leader];
-        if (copies[node] < copies[leader])
-            own->missing_count += (uint32_t)(copies[leader] - copies[node]);
+        fields->write_count += counts[leader];
+        if (counts[node] < counts[leader])
+            fields->missing_count += (uint32_t)(counts[leader] - counts[node]);
         else
-            own->extra_count += (uint32_t)(copies[node] - copies[leader]);
+            fields->extra_count += (uint32_t)(counts[node] - counts[leader]);
     }
 
-    if (own->missing_count > 0 || own->extra_count > 0)
-        own->comparison_result = COMPARISON_DIFFERENT;
+    if (fields->missing_count > 0 || fields->extra_count > 0)
+        fields->comparison_result = COMPARISON_DIFFERENT;
     return event;
 }
 
@@ -145,20 +145,20 @@ static struct event compare(const struct comparison *self, uint8_t node, uint8_t
 static uint8_t reference_for(const struct comparison *self, const struct replica_read *read,
                              struct node_set leaders) {
     uint8_t best = NODE_NONE;
-    size_t most = 0;
+    size_t best_count = 0;
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         const struct compared_member *leader = &self->member[node];
         if (!set_has(leaders, node) || !has_current_read(leader) ||
-            leader->read.begun_us < read->begun_us || leader->read.answer != COMPARISON_PENDING)
+            leader->read.begun_us < read->begun_us || leader->read.result != COMPARISON_PENDING)
             continue;
 
         size_t count = 0;
         for (size_t number = 1; number <= read->last_number; number++)
-            count += self->clients->written[number - 1].copies[node] > 0 &&
+            count += self->clients->writes[number - 1].stored_count[node] > 0 &&
                      !was_in_flight(read, self->clients, number);
-        if (best == NODE_NONE || count > most) {
+        if (best == NODE_NONE || count > best_count) {
             best = node;
-            most = count;
+            best_count = count;
         }
     }
 
@@ -175,8 +175,8 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
 
     member->retry_us =
         now_us + time_min(RETRY_MIN_US + (now_us - self->requested_us) / 8, RETRY_MAX_US);
-    struct event event = result_event(self, node, read->answer, read->error);
-    if (read->answer == COMPARISON_PENDING) {
+    struct event event = result_event(self, node, read->result, read->error);
+    if (read->result == COMPARISON_PENDING) {
         const uint8_t leader = reference_for(self, read, leaders);
         if (leader == NODE_NONE)
             return;
@@ -184,13 +184,13 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
     }
 
     /* Two empty copies are no evidence.  The next attempt includes newer writes. */
-    const struct system_event *own = system_event(&event);
-    if (own->comparison_result == COMPARISON_EQUAL && own->write_count == 0) {
+    const struct system_event *fields = system_event(&event);
+    if (fields->comparison_result == COMPARISON_EQUAL && fields->write_count == 0) {
         event = result_event(self, node, COMPARISON_FAILED, "the leader's copy is empty");
         member->read.last_number = self->clients->count;
     }
 
-    const bool matches = comparison_is_match(own->comparison_result);
+    const bool matches = comparison_is_match(fields->comparison_result);
     if (matches && (!has_current_read(member) || set_has(self->matched, node)))
         return;
 
@@ -201,7 +201,7 @@ static void report(struct comparison *self, uint8_t node, struct node_set leader
 static bool is_due(const struct comparison *self, uint8_t node) {
     const struct clients *clients = self->clients;
     const int64_t since_us = time_max(self->member[node].since_us, self->leaderless_us);
-    return !set_has(set_or(self->matched, self->reading), node) &&
+    return !set_has(set_union(self->matched, self->reading), node) &&
            clients->now_us >= self->member[node].retry_us &&
            (clients->newest_us >= since_us ||
             clients->now_us >= since_us + COMPARISON_WRITE_WAIT_US);
@@ -212,14 +212,15 @@ struct node_set comparison_step(struct comparison *self, struct node_set readabl
     struct node_set next = SET_EMPTY;
     if (set_is_empty(leaders))
         self->leaderless_us = self->clients->now_us;
-    if (!self->is_active || set_is_empty(leaders) || !set_is_empty(set_and(leaders, self->reading)))
+    if (!self->is_active || set_is_empty(leaders) ||
+        !set_is_empty(set_intersect(leaders, self->reading)))
         return next;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(self->finished, node))
             report(self, node, leaders);
         if (set_has(readable, node) && is_due(self, node))
-            next = set_or(set_with(next, node), leaders);
+            next = set_union(set_with(next, node), leaders);
     }
 
     self->finished = SET_EMPTY;

@@ -23,7 +23,7 @@ struct replica_read {
     int64_t begun_us;
     size_t last_number; /* of those that are compared */
     size_t in_flight[CLIENTS_MAX];
-    enum comparison_result answer; /* COMPARISON_PENDING: numbers */
+    enum comparison_result result; /* COMPARISON_PENDING: numbers */
     char error[HEALTH_REASON_BYTES];
 };
 
@@ -48,12 +48,12 @@ void comparison_request(struct comparison *self);
 /* Stops following changes of role if all of these members have matched. */
 void comparison_end_if_complete(struct comparison *self, struct node_set members);
 /* Withdraws a member's match, with an event.  Call it before its new role is reported. */
-void comparison_role_changes(struct comparison *self, uint8_t node);
+void comparison_on_role_change(struct comparison *self, uint8_t node);
 /* Call it when a member goes down, so that its read will not end. */
 void comparison_forget(struct comparison *self, uint8_t node);
 
 /* Takes a line that the verb has printed. */
-void comparison_take_line(struct comparison *self, uint8_t node, const char *line);
+void comparison_handle_line(struct comparison *self, uint8_t node, const char *line);
 /* Ends a read.  `error` is NULL if the verb succeeded. */
 void comparison_end_read(struct comparison *self, uint8_t node, const char *error);
 

@@ -28,29 +28,30 @@
 
 #define MERGE_US                                                                                   \
     (20 * US_PER_MS) /* a lock's lines of work are reported at most once in this time */
-enum { LINES_AT_ONCE = 256, TERMINAL_COLUMNS = 1000 };
+enum { LINE_BATCH_MAX = 256, TERMINAL_COLUMNS = 1000 };
 
 /* ---- opening ---- */
 
 /* Opens a pseudo-terminal that passes all bytes on as they are, and is too wide for a logger to
  * break its lines. */
-static bool open_terminal(int *ours, int *theirs) {
+static bool open_terminal(int *master_fd, int *slave_fd) {
     struct termios modes;
-    *ours = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK);
-    const char *path = *ours >= 0 && unlockpt(*ours) == 0 ? ptsname(*ours) : NULL;
-    *theirs = path != NULL ? open(path, O_RDWR | O_NOCTTY | O_CLOEXEC) : -1;
-    if (*theirs < 0 || tcgetattr(*theirs, &modes) != 0)
+    *master_fd = posix_openpt(O_RDWR | O_NOCTTY | O_CLOEXEC | O_NONBLOCK);
+    const char *path = *master_fd >= 0 && unlockpt(*master_fd) == 0 ? ptsname(*master_fd) : NULL;
+    *slave_fd = path != NULL ? open(path, O_RDWR | O_NOCTTY | O_CLOEXEC) : -1;
+    if (*slave_fd < 0 || tcgetattr(*slave_fd, &modes) != 0)
         return false;
 
     cfmakeraw(&modes);
-    (void)ioctl(*theirs, TIOCSWINSZ, &(struct winsize){ .ws_row = 24, .ws_col = TERMINAL_COLUMNS });
-    return tcsetattr(*theirs, TCSANOW, &modes) == 0;
+    (void)ioctl(*slave_fd, TIOCSWINSZ,
+                &(struct winsize){ .ws_row = 24, .ws_col = TERMINAL_COLUMNS });
+    return tcsetattr(*slave_fd, TCSANOW, &modes) == 0;
 }
 
-enum err copy_output_open(struct copy_output *self, const char *const sources[PATTERN_KINDS],
-                          struct err_info *info) {
-    *self = (struct copy_output){ .log_fd = STDERR_FILENO, .reports_all = true };
-    for (int i = 0; i < COPY_STREAMS; i++) {
+enum err instance_output_open(struct instance_output *self,
+                              const char *const sources[PATTERN_KINDS], struct err_info *info) {
+    *self = (struct instance_output){ .log_fd = STDERR_FILENO, .reports_unmatched = true };
+    for (int i = 0; i < INSTANCE_STREAMS; i++) {
         self->stream[i].in = -1;
         if (!open_terminal(&self->stream[i].out, &self->service_fd[i]))
             return err_describe(info, ERR_NO_FD,
@@ -63,44 +64,45 @@ enum err copy_output_open(struct copy_output *self, const char *const sources[PA
 
 /* ---- lines of work ---- */
 
-static void report(const struct copy_output *self, const char *word, const char *rest) {
-    inside_report(text_temp("%s%s", self->prefix, word), rest);
+static void report(const struct instance_output *self, const char *word, const char *rest) {
+    sandbox_io_report(text_temp("%s%s", self->prefix, word), rest);
 }
 
-static void report_work(const struct copy_output *self, const struct held_line *held) {
-    const struct pattern_match *match = &held->match;
+static void report_work(const struct instance_output *self, const struct pending_line *pending) {
+    const struct pattern_match *match = &pending->match;
     char rest[sizeof *match + 100];
     snprintf(rest, sizeof rest, "%d %" PRId64 " %" PRIu32 " %s\t%s\t%s\t%s", (int)match->kind,
-             held->printed_us, held->count - 1, match->lock, match->line.job, match->line.token,
-             match->line.text);
+             pending->printed_us, pending->count - 1, match->lock, match->line.job,
+             match->line.token, match->line.text);
     report(self, "work ", rest);
 }
 
-static void release(const struct copy_output *self, struct held_line *held) {
-    if (held->count == 0)
+static void flush_pending(const struct instance_output *self, struct pending_line *pending) {
+    if (pending->count == 0)
         return;
 
-    report_work(self, held);
-    held->reported_us = held->printed_us;
-    held->count = 0;
+    report_work(self, pending);
+    pending->reported_us = pending->printed_us;
+    pending->count = 0;
 }
 
-void copy_output_flush(struct copy_output *self) {
+void instance_output_flush(struct instance_output *self) {
     for (int i = 0; i < WORK_LOCKS_MAX; i++)
-        release(self, &self->held[i]);
+        flush_pending(self, &self->pending[i]);
 }
 
 /* Returns the place for a lock's lines: its own, or else the one that was unused for longest. */
-static struct held_line *place_of(struct copy_output *self, const char *lock) {
-    struct held_line *oldest = self->held;
-    for (struct held_line *held = self->held; held < self->held + WORK_LOCKS_MAX; held++) {
-        if (text_equal(held->match.lock, lock))
-            return held;
-        if (held->printed_us < oldest->printed_us)
-            oldest = held;
+static struct pending_line *slot_for(struct instance_output *self, const char *lock) {
+    struct pending_line *oldest = self->pending;
+    for (struct pending_line *pending = self->pending; pending < self->pending + WORK_LOCKS_MAX;
+         pending++) {
+        if (text_equal(pending->match.lock, lock))
+            return pending;
+        if (pending->printed_us < oldest->printed_us)
+            oldest = pending;
     }
 
-    release(self, oldest);
+    flush_pending(self, oldest);
     oldest->reported_us = 0;
     return oldest;
 }
@@ -110,24 +112,25 @@ static bool can_merge(const struct work_line *one, const struct work_line *other
     return one->job[0] == '\0' && other->job[0] == '\0' && text_equal(one->token, other->token);
 }
 
-static void on_match(struct copy_output *self, const struct pattern_match *match) {
-    struct held_line alone = { .count = 0 };
-    struct held_line *held = match->kind == WORK_PIECE ? place_of(self, match->lock) : &alone;
-    if (!can_merge(&held->match.line, &match->line)) {
-        release(self, held);
-        held->reported_us = 0;
+static void on_match(struct instance_output *self, const struct pattern_match *match) {
+    struct pending_line unmerged = { .count = 0 };
+    struct pending_line *pending =
+        match->kind == WORK_PIECE ? slot_for(self, match->lock) : &unmerged;
+    if (!can_merge(&pending->match.line, &match->line)) {
+        flush_pending(self, pending);
+        pending->reported_us = 0;
     }
 
-    held->match = *match;
-    held->printed_us = self->written_us;
-    held->count++;
+    pending->match = *match;
+    pending->printed_us = self->written_us;
+    pending->count++;
     self->matched_us = self->written_us;
 
     if (match->kind != WORK_PIECE) {
-        copy_output_flush(self);
-        report_work(self, held);
-    } else if (held->printed_us - held->reported_us >= MERGE_US) {
-        release(self, held);
+        instance_output_flush(self);
+        report_work(self, pending);
+    } else if (pending->printed_us - pending->reported_us >= MERGE_US) {
+        flush_pending(self, pending);
     }
 }
 
@@ -150,14 +153,14 @@ static void add_plain(const char *line, size_t length, struct text *out) {
 }
 
 /* What a service has said before its last work does not explain its end. */
-static void forget_words_before_work(struct copy_output *self) {
+static void reset_stderr_tail(struct instance_output *self) {
     if (self->first_matched_us == 0)
         self->first_matched_us = self->written_us;
     if (self->written_us - self->first_matched_us >= FALSE_START_US)
-        memset(&self->last_words, 0, sizeof self->last_words);
+        memset(&self->stderr_tail, 0, sizeof self->stderr_tail);
 }
 
-static void on_line(struct copy_output *self, const char *bytes, size_t length) {
+static void on_line(struct instance_output *self, const char *bytes, size_t length) {
     struct text line = text_local(PATTERN_LINE_BYTES);
     char end = '\n';
     struct pattern_match match;
@@ -171,58 +174,59 @@ static void on_line(struct copy_output *self, const char *bytes, size_t length) 
         on_match(self, &match);
     }
 
-    last_words_take(&self->last_words, line.data, line.length);
+    stderr_tail_add(&self->stderr_tail, line.data, line.length);
     if (matches && (match.kind != WORK_ENDS || self->ends_are_work))
-        forget_words_before_work(self);
-    else if (self->reports_all && line.length > 0)
+        reset_stderr_tail(self);
+    else if (self->reports_unmatched && line.length > 0)
         report(self, "said ", line.data);
 }
 
 /* Returns true if there may be more. */
-static bool read_stream(struct copy_output *self, struct process *stream) {
-    for (int count = 0; count < LINES_AT_ONCE; count++) {
+static bool read_stream(struct instance_output *self, struct process *stream) {
+    for (int count = 0; count < LINE_BATCH_MAX; count++) {
         const char *line;
         size_t length;
-        const enum process_read got = process_read_line(stream, &line, &length);
+        const enum process_read_result got = process_read_line(stream, &line, &length);
         if (got == PROCESS_LINE)
             on_line(self, line, length);
-        else if (got != PROCESS_LONG)
+        else if (got != PROCESS_LINE_TOO_LONG)
             return false;
     }
 
     return true;
 }
 
-bool copy_output_read_lines(struct copy_output *self) {
+bool instance_output_read_lines(struct instance_output *self) {
     bool has_more = false;
-    for (int i = 0; i < COPY_STREAMS; i++)
+    for (int i = 0; i < INSTANCE_STREAMS; i++)
         has_more |= read_stream(self, &self->stream[i]);
     return has_more;
 }
 
-bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen) {
-    if (copy_output_read_lines(self))
+bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_frozen) {
+    if (instance_output_read_lines(self))
         return true;
 
     self->written_us = time_max(self->written_us, now_us);
-    if (now_us - self->clock_us < COPY_CLOCK_US)
+    if (now_us - self->clock_us < INSTANCE_CLOCK_INTERVAL_US)
         return false;
 
-    copy_output_flush(self);
+    instance_output_flush(self);
     self->clock_us = now_us;
     if (!is_frozen)
-        inside_report("clock ", text_temp("%" PRId64, now_us));
+        sandbox_io_report("clock ", text_temp("%" PRId64, now_us));
     return false;
 }
 
-void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool is_expected) {
+void instance_output_exit(struct instance_output *self, int status, int64_t now_us,
+                          bool is_expected) {
     enum { ROUNDS_MAX = 64 }; /* a process that has left its group may print for ever */
-    struct text words = text_local(COPY_LINE_BYTES);
-    for (int i = 0; i < ROUNDS_MAX && copy_output_read(self, now_us, true); i++)
+    struct text tail = text_local(INSTANCE_LINE_BYTES);
+    for (int i = 0; i < ROUNDS_MAX && instance_output_read(self, now_us, true); i++)
         continue;
 
     /* Its last line needs no newline. */
-    for (int i = 0; i < COPY_STREAMS; i++) {
+    for (int i = 0; i < INSTANCE_STREAMS; i++) {
         struct buffer *rest = &self->stream[i].output;
         if (buffer_bytes(rest) > 0)
             on_line(self, rest->data + rest->begin, buffer_bytes(rest));
@@ -230,23 +234,23 @@ void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool
         self->stream[i] = (struct process){ .in = -1, .out = self->stream[i].out };
     }
 
-    copy_output_flush(self);
-    last_words_describe(&self->last_words, &words);
-    memset(&self->last_words, 0, sizeof self->last_words);
+    instance_output_flush(self);
+    stderr_tail_describe(&self->stderr_tail, &tail);
+    memset(&self->stderr_tail, 0, sizeof self->stderr_tail);
     self->first_matched_us = 0;
     if (!is_expected)
-        report(self, "exit ", text_temp("%d %" PRId64 " %s", status, now_us, words.data));
+        report(self, "exit ", text_temp("%d %" PRId64 " %s", status, now_us, tail.data));
 }
 
 /* ---- for the reader of the reports ---- */
 
-int64_t copy_output_take_number(const char **at) {
+int64_t instance_output_parse_number(const char **at) {
     char *end;
     const int64_t number = strtoll(*at, &end, 10);
     *at = end + (*end == ' ');
     return number;
 }
 
-int64_t copy_output_cluster_us(int64_t real_us, int64_t now_us) {
+int64_t instance_output_cluster_us(int64_t real_us, int64_t now_us) {
     return time_max(now_us - time_max(sys_real_ns() / 1000 - real_us, 0), 0);
 }

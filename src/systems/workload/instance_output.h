@@ -24,19 +24,19 @@
 /* If a service fails this soon after its first match, that may have been a line of its error. */
 #define FALSE_START_US US_PER_S
 
-#define COPY_CLOCK_US (40 * US_PER_MS) /* the least time between two `clock` lines */
+#define INSTANCE_CLOCK_INTERVAL_US (40 * US_PER_MS) /* the least time between two `clock` lines */
 
 /* Stdout and stderr are apart, or a piece of a traceback could join a line of work. */
-enum { COPY_STREAMS = 2, COPY_LINE_BYTES = 160 };
+enum { INSTANCE_STREAMS = 2, INSTANCE_LINE_BYTES = 160 };
 
-struct copy_output {
-    struct patterns *patterns;           /* owned */
-    struct process stream[COPY_STREAMS]; /* only `out`, our end, and its buffer */
-    int service_fd[COPY_STREAMS];        /* the ends that the service gets */
-    int log_fd;                          /* borrowed; at first our stderr, the node's log */
-    char prefix[16];                     /* of all its lines but `clock`; at first "" */
-    bool ends_are_work;                  /* a line of --ends is a success, and so is not `said` */
-    bool reports_all;                    /* `said` is wanted */
+struct instance_output {
+    struct patterns *patterns;               /* owned */
+    struct process stream[INSTANCE_STREAMS]; /* only `out`, our end, and its buffer */
+    int service_fd[INSTANCE_STREAMS];        /* the ends that the service gets */
+    int log_fd;                              /* borrowed; at first our stderr, the node's log */
+    char prefix[16];                         /* of all its lines but `clock`; at first "" */
+    bool ends_are_work;     /* a line of --ends is a success, and so is not `said` */
+    bool reports_unmatched; /* `said` is wanted */
     /* What is read next has been printed at this time.  The owner sets it whenever it lets a write
      * of the service go on, so that a line is timed within its write() however late it is read. */
     int64_t written_us;
@@ -45,34 +45,35 @@ struct copy_output {
 
     /* Of lines that come in quick succession with one token and no job, only the last is reported.
      */
-    struct held_line {
+    struct pending_line {
         struct pattern_match match;
         int64_t printed_us, reported_us;
         uint32_t count; /* 0: none is held */
-    } held[WORK_LOCKS_MAX];
+    } pending[WORK_LOCKS_MAX];
 
-    struct last_words last_words; /* since its last work */
-    int64_t first_matched_us;     /* since the service was last started; 0: no line has */
+    struct stderr_tail stderr_tail; /* since its last work */
+    int64_t first_matched_us;       /* since the service was last started; 0: no line has */
 };
 
 /* Sets all up, with patterns as patterns_open() takes them.  Its errors, and ERR_NO_FD. */
-enum err copy_output_open(struct copy_output *self, const char *const sources[PATTERN_KINDS],
-                          struct err_info *info);
+enum err instance_output_open(struct instance_output *self,
+                              const char *const sources[PATTERN_KINDS], struct err_info *info);
 
 /* Handles a limited number of lines from each stream, as printed at `written_us`.  Returns true if
  * there may be more. */
-bool copy_output_read_lines(struct copy_output *self);
+bool instance_output_read_lines(struct instance_output *self);
 /* Reports the lines that are held back for merging. */
-void copy_output_flush(struct copy_output *self);
+void instance_output_flush(struct instance_output *self);
 
 /* Handles what has been printed until now_us, which must be a time before the call.  Returns true
  * if there may be more.  Unless `is_frozen`, it sends a `clock` now and then. */
-bool copy_output_read(struct copy_output *self, int64_t now_us, bool is_frozen);
+bool instance_output_read(struct instance_output *self, int64_t now_us, bool is_frozen);
 
 /* The service has ended with this status.  Handles its last output, and reports that. */
-void copy_output_exit(struct copy_output *self, int status, int64_t now_us, bool is_expected);
+void instance_output_exit(struct instance_output *self, int status, int64_t now_us,
+                          bool is_expected);
 
 /* For ringleader, which reads these lines: takes a number and the blank after it. */
-int64_t copy_output_take_number(const char **at);
+int64_t instance_output_parse_number(const char **at);
 /* Returns the cluster time at a TIME that has just passed.  now_us is the present cluster time. */
-int64_t copy_output_cluster_us(int64_t real_us, int64_t now_us);
+int64_t instance_output_cluster_us(int64_t real_us, int64_t now_us);

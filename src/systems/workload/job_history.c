@@ -14,8 +14,8 @@
 #include "systems/subject/trace/work.h"
 #include "systems/workload/patterns.h"
 
-static bool fits(const char *given, const char *name) {
-    return given[0] == '\0' || text_equal(given, name);
+static bool matches_if_set(const char *filter, const char *name) {
+    return filter[0] == '\0' || text_equal(filter, name);
 }
 
 /* Fills in what a line of --ends leaves out, from the oldest job of its copy that fits. */
@@ -24,22 +24,22 @@ static void name_ended_job(const struct work *work, struct event *event) {
     for (int i = 0; i < work->open_jobs.count; i++) {
         const struct open_job *job = &work->open_jobs.job[i];
         const char *lock = work->lock[job->lock].name;
-        if (job->node == event->node && job->broken_us >= system_event(event)->printed_us &&
-            fits(name, job->name) && fits(event->own_name, lock)) {
+        if (job->node == event->node && job->aborted_us >= system_event(event)->printed_us &&
+            matches_if_set(name, job->name) && matches_if_set(event->custom_name, lock)) {
             text_copy(name, WORK_JOB_BYTES, job->name);
-            text_copy(event->own_name, sizeof event->own_name, lock);
+            text_copy(event->custom_name, sizeof event->custom_name, lock);
             return;
         }
     }
 }
 
 static bool is_open(const struct job_record *record) {
-    return record->begin_number > 0 && record->past == JOB_BEGUN;
+    return record->begin_number > 0 && record->progress == JOB_BEGUN;
 }
 
 /* Makes the oldest record the newest, with these contents. */
 static struct job_record *append(struct job_history *self, struct job_record contents) {
-    uint64_t *newest = &self->newest[contents.hash % JOB_CHAINS];
+    uint64_t *newest = &self->newest[contents.hash % JOB_BUCKETS];
     struct job_record *record = &self->record[++self->count % JOBS_REMEMBERED];
     contents.older = *newest;
     *record = contents;
@@ -49,7 +49,7 @@ static struct job_record *append(struct job_history *self, struct job_record con
 
 /* Returns the record with this hash, which may be a new one. */
 static struct job_record *record_of(struct job_history *self, uint64_t hash) {
-    for (uint64_t number = self->newest[hash % JOB_CHAINS];
+    for (uint64_t number = self->newest[hash % JOB_BUCKETS];
          number > 0 && self->count - number < JOBS_REMEMBERED;) {
         struct job_record *record = &self->record[number % JOBS_REMEMBERED];
         if (record->hash == hash)
@@ -59,62 +59,62 @@ static struct job_record *record_of(struct job_history *self, uint64_t hash) {
 
     const struct job_record *oldest;
     while (is_open(oldest = &self->record[(self->count + 1) % JOBS_REMEMBERED]) &&
-           self->open < JOBS_REMEMBERED / 2)
+           self->open_count < JOBS_REMEMBERED / 2)
         (void)append(self, *oldest);
 
-    self->open -= is_open(oldest);
+    self->open_count -= is_open(oldest);
     return append(self, (struct job_record){ .hash = hash });
 }
 
 /* Tells the event what had become of its job, and then takes it. */
 static struct job_record *remember(struct job_history *self, struct event *event) {
-    struct system_event *own = system_event(event);
-    struct job_record *record =
-        record_of(self, hash_string(text_temp("%s\t%s", event->own_name, work_line(event)->job)));
+    struct system_event *fields = system_event(event);
+    struct job_record *record = record_of(
+        self, hash_string(text_temp("%s\t%s", event->custom_name, work_line(event)->job)));
 
-    own->job_past = record->past;
-    if (own->work_kind != WORK_BEGINS)
-        record->past = record->past < JOB_FINISHED ? JOB_FINISHED : JOB_REPEATED;
-    else if (record->past == JOB_NEW)
-        record->past = JOB_BEGUN;
+    fields->job_status = record->progress;
+    if (fields->work_kind != WORK_BEGINS)
+        record->progress = record->progress < JOB_FINISHED ? JOB_FINISHED : JOB_REPEATED;
+    else if (record->progress == JOB_NEW)
+        record->progress = JOB_BEGUN;
     return record;
 }
 
-void job_history_complete(struct job_history *self, const struct system_setup *setup,
+void job_history_annotate(struct job_history *self, const struct system_setup *setup,
                           const struct work *work, struct event *event) {
-    struct system_event *own = system_event(event);
+    struct system_event *fields = system_event(event);
     char *name = work_line(event)->job;
-    if (own->work_kind == WORK_ENDS && !work->is_belief)
+    if (fields->work_kind == WORK_ENDS && !work->uses_begin_end)
         name[0] = '\0';
-    else if (own->work_kind == WORK_ENDS && (name[0] != '\0' || !setup->groups.ends_have_job))
+    else if (fields->work_kind == WORK_ENDS && (name[0] != '\0' || !setup->groups.ends_have_job))
         name_ended_job(work, event);
     if (name[0] == '\0')
         return;
 
     struct job_record *record = remember(self, event);
-    own->finished_by = record->finished_by;
-    if (own->work_kind != WORK_BEGINS)
+    fields->finished_by = record->finished_by;
+    if (fields->work_kind != WORK_BEGINS)
         record->finished_by = set_with(record->finished_by, event->node);
 }
 
-void job_history_complete_app(struct job_history *self, struct event *event) {
-    struct system_event *own = system_event(event);
+void job_history_annotate_app(struct job_history *self, struct event *event) {
+    struct system_event *fields = system_event(event);
     struct job_record *record = remember(self, event);
 
-    if (own->work_kind == WORK_BEGINS && own->job_past == JOB_NEW) {
-        record->begin_number = ++self->begun;
+    if (fields->work_kind == WORK_BEGINS && fields->job_status == JOB_NEW) {
+        record->begin_number = ++self->begun_count;
         text_copy(record->name, sizeof record->name, work_line(event)->job);
-        self->open++;
-    } else if (own->work_kind != WORK_BEGINS && own->job_past == JOB_BEGUN) {
-        self->open--;
+        self->open_count++;
+    } else if (fields->work_kind != WORK_BEGINS && fields->job_status == JOB_BEGUN) {
+        self->open_count--;
     }
 
-    own->job_number = record->begin_number;
+    fields->job_number = record->begin_number;
 }
 
 const char *job_history_oldest_open(const struct job_history *self) {
     const struct job_record *oldest = NULL;
-    for (uint64_t i = 0; self->open > 0 && i <= self->count && i < JOBS_REMEMBERED; i++) {
+    for (uint64_t i = 0; self->open_count > 0 && i <= self->count && i < JOBS_REMEMBERED; i++) {
         const struct job_record *record = &self->record[i];
         if (is_open(record) && (oldest == NULL || record->begin_number < oldest->begin_number))
             oldest = record;

@@ -12,19 +12,19 @@
 #include "systems/subject/trace/writes.h"
 
 void lookups_free(struct lookups *self) {
-    free(self->waiting);
+    free(self->pending);
 }
 
 /* ---- asking ----------------------------------------------------------------------------- */
 
 bool lookups_is_due(const struct lookups *self, uint8_t client, int64_t now_us) {
     const struct lookup_reader *reader = &self->reader[client];
-    return reader->number == 0 && now_us / LOOKUP_EVERY_US > reader->asked_us / LOOKUP_EVERY_US;
+    return reader->number == 0 && now_us / LOOKUP_EVERY_US > reader->invoked_us / LOOKUP_EVERY_US;
 }
 
 void lookups_begin(struct lookups *self, uint8_t client, size_t number, int64_t now_us) {
     self->reader[client].number = number;
-    self->reader[client].asked_us = now_us;
+    self->reader[client].invoked_us = now_us;
 }
 
 void lookups_forget(struct lookups *self, uint8_t client) {
@@ -32,46 +32,46 @@ void lookups_forget(struct lookups *self, uint8_t client) {
 }
 
 /* Appends an answer to those that wait.  Returns false if there is no memory. */
-static bool keep(struct lookups *self, const struct lookup *lookup) {
+static bool enqueue(struct lookups *self, const struct lookup *lookup) {
     if (self->count == self->capacity) {
         const size_t capacity = 2 * self->capacity + 64;
-        struct lookup *waiting = realloc(self->waiting, capacity * sizeof *waiting);
-        if (waiting == NULL)
+        struct lookup *pending = realloc(self->pending, capacity * sizeof *pending);
+        if (pending == NULL)
             return false;
 
-        self->waiting = waiting;
+        self->pending = pending;
         self->capacity = capacity;
     }
 
-    self->waiting[self->count++] = *lookup;
+    self->pending[self->count++] = *lookup;
     return true;
 }
 
-bool lookups_end(struct lookups *self, uint8_t client, enum lookup_answer answer, uint8_t server,
+bool lookups_end(struct lookups *self, uint8_t client, enum lookup_result result, uint8_t server,
                  int64_t now_us) {
     struct lookup_reader *reader = &self->reader[client];
     const struct lookup lookup = { .number = reader->number,
-                                   .asked_us = reader->asked_us,
-                                   .answered_us = now_us,
+                                   .invoked_us = reader->invoked_us,
+                                   .completed_us = now_us,
                                    .client = client,
                                    .server = server,
-                                   .is_found = answer == LOOKUP_FOUND };
+                                   .is_found = result == LOOKUP_FOUND };
     reader->number = 0;
-    if (lookup.number == 0 || answer == LOOKUP_UNKNOWN)
+    if (lookup.number == 0 || result == LOOKUP_UNKNOWN)
         return true;
 
-    self->answered++;
+    self->completed_count++;
     if (!lookup.is_found)
         reader->missed_us = now_us;
 
     const bool matters =
-        reader->missed_us != 0 && lookup.asked_us - reader->missed_us <= STALE_GAP_US;
-    return !matters || keep(self, &lookup);
+        reader->missed_us != 0 && lookup.invoked_us - reader->missed_us <= STALE_GAP_US;
+    return !matters || enqueue(self, &lookup);
 }
 
-bool lookups_have_missed(const struct lookups *self) {
+bool lookups_has_pending_miss(const struct lookups *self) {
     for (size_t i = 0; i < self->count; i++) {
-        if (!self->waiting[i].is_found)
+        if (!self->pending[i].is_found)
             return true;
     }
 
@@ -86,11 +86,12 @@ static bool emit(struct lookup_reader *reader, struct event_sink *sink, int64_t 
     if (reader->unreported == 0)
         return false;
 
-    system_event_make(&event, now_us, SYSTEM_EVENT_STALE, node_of_client(reader->stretch.client));
-    system_event(&event)->server = reader->stretch.server;
+    system_event_make(&event, now_us, SYSTEM_EVENT_STALE,
+                      node_of_client(reader->stale_period.client));
+    system_event(&event)->server = reader->stale_period.server;
     system_event(&event)->read_count = reader->unreported;
-    event.span_from_us = reader->stretch.from_us;
-    event.span_until_us = reader->stretch.until_us;
+    event.span_from_us = reader->stale_period.from_us;
+    event.span_until_us = reader->stale_period.until_us;
     reader->unreported = 0;
     sink->put(sink, &event);
     return true;
@@ -98,42 +99,42 @@ static bool emit(struct lookup_reader *reader, struct event_sink *sink, int64_t 
 
 /* Takes in the lookup of a write that is kept.  Returns true if that has emitted the end of a
  * stretch. */
-static bool judge(struct lookup_reader *reader, const struct lookup *lookup,
-                  struct event_sink *sink, int64_t now_us) {
-    const bool goes_on = !lookup->is_found && reader->is_stale &&
-                         lookup->server == reader->stretch.server &&
-                         lookup->asked_us - reader->stretch.until_us <= STALE_GAP_US;
-    const bool has_emitted = !goes_on && emit(reader, sink, now_us);
+static bool check_lookup(struct lookup_reader *reader, const struct lookup *lookup,
+                         struct event_sink *sink, int64_t now_us) {
+    const bool continues_period =
+        !lookup->is_found && reader->is_stale && lookup->server == reader->stale_period.server &&
+        lookup->invoked_us - reader->stale_period.until_us <= STALE_GAP_US;
+    const bool has_emitted = !continues_period && emit(reader, sink, now_us);
 
     reader->is_stale = !lookup->is_found;
     if (lookup->is_found)
         return has_emitted;
 
-    if (!goes_on)
-        reader->stretch = (struct stale_stretch){ .from_us = lookup->answered_us,
-                                                  .client = lookup->client,
-                                                  .server = lookup->server };
-    reader->stretch.until_us = lookup->answered_us;
+    if (!continues_period)
+        reader->stale_period = (struct stale_interval){ .from_us = lookup->completed_us,
+                                                        .client = lookup->client,
+                                                        .server = lookup->server };
+    reader->stale_period.until_us = lookup->completed_us;
     reader->unreported++;
     return has_emitted;
 }
 
-bool lookups_report(struct lookups *self, lookups_fate *fate, const void *context,
+bool lookups_report(struct lookups *self, lookups_outcome_fn *get_outcome, const void *context,
                     struct event_sink *sink, int64_t now_us) {
-    size_t judged = 0;
+    size_t checked_count = 0;
     int events = 0;
-    for (; judged < self->count && events < CLIENTS_MAX; judged++) {
-        const struct lookup *lookup = &self->waiting[judged];
-        const enum write_fate known = fate(context, lookup->number);
-        if (known == WRITES_NONE)
+    for (; checked_count < self->count && events < CLIENTS_MAX; checked_count++) {
+        const struct lookup *lookup = &self->pending[checked_count];
+        const enum write_outcome outcome = get_outcome(context, lookup->number);
+        if (outcome == WRITES_NONE)
             break;
-        if (known == WRITES_KEPT)
-            events += judge(&self->reader[lookup->client], lookup, sink, now_us);
+        if (outcome == WRITES_DURABLE)
+            events += check_lookup(&self->reader[lookup->client], lookup, sink, now_us);
     }
 
-    self->count -= judged;
-    if (judged > 0)
-        memmove(self->waiting, self->waiting + judged, self->count * sizeof *self->waiting);
+    self->count -= checked_count;
+    if (checked_count > 0)
+        memmove(self->pending, self->pending + checked_count, self->count * sizeof *self->pending);
     if (events == CLIENTS_MAX)
         return false;
 

@@ -93,7 +93,7 @@ void patterns_close(struct patterns *self) {
 /* ---- matching ---- */
 
 /* Copies what the group of this name has matched, if anything, as struct work_line describes. */
-static void take_group(pcre2_match_data *match, const char *name, char *out, size_t bytes) {
+static void copy_group(pcre2_match_data *match, const char *name, char *out, size_t bytes) {
     char value[PATTERN_LINE_BYTES];
     PCRE2_SIZE length = sizeof value;
     if (pcre2_substring_copy_byname(match, (PCRE2_SPTR)name, (PCRE2_UCHAR *)value, &length) != 0)
@@ -106,8 +106,9 @@ static void take_group(pcre2_match_data *match, const char *name, char *out, siz
 
     const struct short_text hex = short_format("%016" PRIx64, hash);
     const size_t digits = bytes / 4;
-    const size_t kept = strlen(text_format(out, bytes - digits - 1, "%s", value));
-    text_format(out + kept, bytes - kept, "~%s", hex.data + strlen(hex.data) - digits);
+    const size_t prefix_length = strlen(text_format(out, bytes - digits - 1, "%s", value));
+    text_format(out + prefix_length, bytes - prefix_length, "~%s",
+                hex.data + strlen(hex.data) - digits);
 }
 
 bool patterns_match(struct patterns *self, const char *line, struct pattern_match *out) {
@@ -120,9 +121,9 @@ bool patterns_match(struct patterns *self, const char *line, struct pattern_matc
             continue;
 
         *out = (struct pattern_match){ .kind = order[i] };
-        take_group(match, "lock", out->lock, sizeof out->lock);
-        take_group(match, "job", out->line.job, sizeof out->line.job);
-        take_group(match, "token", out->line.token, sizeof out->line.token);
+        copy_group(match, "lock", out->lock, sizeof out->lock);
+        copy_group(match, "job", out->line.job, sizeof out->line.job);
+        copy_group(match, "token", out->line.token, sizeof out->line.token);
         return true;
     }
 
@@ -142,26 +143,26 @@ static bool *find_group(struct pattern_groups *groups, const char *name) {
 
 static enum err add_group(struct system_setup *setup, enum work_kind kind, const char *name,
                           struct err_info *info) {
-    bool *is_given = find_group(&setup->groups, name);
-    if (setup->has_app && is_given != &setup->groups.has_job)
+    bool *has_group = find_group(&setup->groups, name);
+    if (setup->has_app && has_group != &setup->groups.has_job)
         return err_describe(info, ERR_USAGE,
                             "%s has a group `%s`, but with --app only a group `job` is checked; "
                             "write any other group as (...)",
                             patterns_option(kind), name);
-    if (is_given == NULL)
+    if (has_group == NULL)
         return err_describe(info, ERR_USAGE,
                             "%s has a group `%s`, but a name must be `lock` (which of several "
                             "locks), `job` (what is to be done once) or `token` (a fencing token, "
                             "which rises with each takeover); write any other group as (...)",
                             patterns_option(kind), name);
-    if (kind == WORK_ENDS && !*is_given && !setup->has_app)
+    if (kind == WORK_ENDS && !*has_group && !setup->has_app)
         return err_describe(
             info, ERR_USAGE,
             "--ends has the group `%s`, so %s needs it, too, to tell which work ends", name,
             patterns_option(setup->works[0] != '\0' ? WORK_PIECE : WORK_BEGINS));
 
-    *is_given = true;
-    setup->groups.ends_have_job |= kind == WORK_ENDS && is_given == &setup->groups.has_job;
+    *has_group = true;
+    setup->groups.ends_have_job |= kind == WORK_ENDS && has_group == &setup->groups.has_job;
     return ERR_NONE;
 }
 

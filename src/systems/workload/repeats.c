@@ -8,14 +8,16 @@
 #include "core/base/time.h"
 #include "runtime/program/stderr_tail.h"
 
-#define LATE_US (5 * US_PER_S) /* a line that is so much later than expected has stopped coming */
-enum { COUNT_LEAST = 3 };
+#define EXPIRY_US (5 * US_PER_S) /* a line that is so much later than expected has stopped coming  \
+                                  */
+enum { COUNT_MIN = 3 };
 
-uint64_t repeats_shape(const char *line) {
-    uint64_t shape = 0;
+uint64_t repeats_fingerprint(const char *line) {
+    uint64_t fingerprint = 0;
     for (const char *at = line; *at != '\0'; at++)
-        shape = isxdigit((unsigned char)*at) ? shape : shape * 31 + (unsigned char)*at;
-    return shape;
+        fingerprint =
+            isxdigit((unsigned char)*at) ? fingerprint : fingerprint * 31 + (unsigned char)*at;
+    return fingerprint;
 }
 
 /* Is it a part of a stack trace, or a closing bracket? */
@@ -23,61 +25,62 @@ static bool is_continuation(const char *line) {
     return line[0] == ' ' || line[strspn(line, "}]),;^")] == '\0';
 }
 
-static struct repeated_line *place_of(struct repeats *self, uint64_t shape) {
+static struct repeated_line *slot_for(struct repeats *self, uint64_t fingerprint) {
     struct repeated_line *oldest = self->kind;
     for (struct repeated_line *kind = self->kind; kind < self->kind + REPEATS_KINDS_MAX; kind++) {
-        if (kind->shape == shape)
+        if (kind->fingerprint == fingerprint)
             return kind;
-        if (kind->number < oldest->number)
+        if (kind->sequence < oldest->sequence)
             oldest = kind;
     }
 
-    *oldest = (struct repeated_line){ .shape = shape };
+    *oldest = (struct repeated_line){ .fingerprint = fingerprint };
     return oldest;
 }
 
-static bool is_late(const struct repeated_line *kind, int64_t now_us) {
-    return now_us > kind->last_us + 2 * kind->longest_gap_us + LATE_US;
+static bool has_expired(const struct repeated_line *kind, int64_t now_us) {
+    return now_us > kind->last_us + 2 * kind->longest_gap_us + EXPIRY_US;
 }
 
-static bool keeps_coming(const struct repeated_line *kind, int64_t now_us) {
-    return kind->count >= COUNT_LEAST && !kind->is_usual && !is_late(kind, now_us);
+static bool is_recurring(const struct repeated_line *kind, int64_t now_us) {
+    return kind->count >= COUNT_MIN && !kind->is_normal && !has_expired(kind, now_us);
 }
 
 bool repeats_add(struct repeats *self, const char *line, int64_t now_us) {
     if (is_continuation(line))
         return false;
 
-    struct repeated_line *kind = place_of(self, repeats_shape(line));
-    if (kind->count >= COUNT_LEAST && is_late(kind, now_us))
+    struct repeated_line *kind = slot_for(self, repeats_fingerprint(line));
+    if (kind->count >= COUNT_MIN && has_expired(kind, now_us))
         kind->count = 0;
     kind->longest_gap_us =
         kind->count > 0 ? time_max(kind->longest_gap_us, now_us - kind->last_us) : 0;
     kind->count++;
-    kind->number = ++self->lines;
+    kind->sequence = ++self->lines;
     kind->last_us = now_us;
     text_copy(kind->text, sizeof kind->text, line);
-    return keeps_coming(kind, now_us);
+    return is_recurring(kind, now_us);
 }
 
-void repeats_clear(struct repeats *self, bool were_usual) {
+void repeats_clear(struct repeats *self, bool mark_as_normal) {
     for (struct repeated_line *kind = self->kind; kind < self->kind + REPEATS_KINDS_MAX; kind++) {
-        kind->is_usual |= were_usual && kind->count > 0;
+        kind->is_normal |= mark_as_normal && kind->count > 0;
         kind->count = 0;
     }
 }
 
-static bool says_more(const struct repeated_line *kind, const struct repeated_line *other) {
-    const bool names_error = last_words_names_error(kind->text);
-    return names_error != last_words_names_error(other->text) ? names_error
-                                                              : kind->number > other->number;
+static bool is_more_informative(const struct repeated_line *kind,
+                                const struct repeated_line *other) {
+    const bool names_error = stderr_tail_is_error_line(kind->text);
+    return names_error != stderr_tail_is_error_line(other->text) ? names_error
+                                                                 : kind->sequence > other->sequence;
 }
 
 const char *repeats_find(const struct repeats *self, int64_t now_us) {
     const struct repeated_line *found = NULL;
     for (int i = 0; i < REPEATS_KINDS_MAX; i++) {
         const struct repeated_line *kind = &self->kind[i];
-        if (keeps_coming(kind, now_us) && (found == NULL || says_more(kind, found)))
+        if (is_recurring(kind, now_us) && (found == NULL || is_more_informative(kind, found)))
             found = kind;
     }
 

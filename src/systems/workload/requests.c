@@ -19,21 +19,21 @@
 #include "systems/node/sandbox_io.h"
 
 #define PAUSE_US (100 * US_PER_MS) /* from the end of a request to the next */
-#define OVERTAKE_US US_PER_S       /* from the start of one that has not ended */
-enum { OUTPUT_MAX_BYTES = 64 << 20, TAIL_BYTES = 2048, WORDS_BYTES = 160 };
+#define HANG_INTERVAL_US US_PER_S  /* from the start of one that has not ended */
+enum { OUTPUT_MAX_BYTES = 64 << 20, TAIL_BYTES = 2048, MESSAGE_BYTES = 160 };
 
 static void start(struct requests *self, struct running_request *request, int64_t now_us) {
     int output = memfd_create("request", MFD_CLOEXEC);
     const pid_t pid = output >= 0 ? fork() : -1;
     if (pid == 0) {
         (void)setsid();
-        inside_run_shell(self->command, NULL, -1, output, output);
+        sandbox_io_exec_shell(self->command, NULL, -1, output, output);
     }
 
-    self->next_us = now_us + OVERTAKE_US;
+    self->next_us = now_us + HANG_INTERVAL_US;
     if (pid < 0) {
         sys_close(&output);
-        inside_report("refused ", "no process to run in");
+        sandbox_io_report("refused ", "no process to run in");
         return;
     }
 
@@ -52,17 +52,17 @@ static off_t output_bytes(const struct running_request *request) {
     return fstat(request->output, &status) == 0 ? status.st_size : 0;
 }
 
-void requests_serve(struct requests *self, int64_t now_us) {
+void requests_poll(struct requests *self, int64_t now_us) {
     for (size_t i = 0; i < COUNT_OF(self->running) && self->command[0] != '\0'; i++) {
         struct running_request *request = &self->running[i];
         if (request->pid == 0) {
             if (now_us >= self->next_us)
                 start(self, request, now_us);
-        } else if (now_us - request->started_us >= REQUEST_LIMIT_S * US_PER_S) {
-            inside_report("refused ", text_temp("no end within %d s", REQUEST_LIMIT_S));
+        } else if (now_us - request->started_us >= REQUEST_TIMEOUT_S * US_PER_S) {
+            sandbox_io_report("refused ", text_temp("no end within %d s", REQUEST_TIMEOUT_S));
             end(request);
         } else if (output_bytes(request) > OUTPUT_MAX_BYTES) {
-            inside_report("refused ", "too much output");
+            sandbox_io_report("refused ", "too much output");
             end(request);
         }
     }
@@ -75,22 +75,22 @@ static void report_failure(const struct running_request *request, int status) {
     const ssize_t length = redact_pread(request->output, tail, sizeof tail,
                                         bytes > TAIL_BYTES ? bytes - TAIL_BYTES : 0);
 
-    struct text words = text_local(WORDS_BYTES - 2);
-    struct last_words printed = { .since_error = 0 };
-    last_words_take(&printed, tail, length > 0 ? (size_t)length : 0);
-    last_words_describe(&printed, &words);
-    inside_report("refused ", words.length > 0 ? text_temp("`%s`", words.data)
-                                               : text_temp("status %d", status));
+    struct text message = text_local(MESSAGE_BYTES - 2);
+    struct stderr_tail printed = { .messages_since_error = 0 };
+    stderr_tail_add(&printed, tail, length > 0 ? (size_t)length : 0);
+    stderr_tail_describe(&printed, &message);
+    sandbox_io_report("refused ", message.length > 0 ? text_temp("`%s`", message.data)
+                                                     : text_temp("status %d", status));
 }
 
-void requests_take_exit(struct requests *self, pid_t pid, int status, int64_t now_us) {
+void requests_handle_exit(struct requests *self, pid_t pid, int status, int64_t now_us) {
     for (size_t i = 0; i < COUNT_OF(self->running); i++) {
         if (self->running[i].pid != pid)
             continue;
 
         if (status == 0) {
             self->served_us = now_us;
-            inside_report("served ", text_temp("%" PRId64, now_us));
+            sandbox_io_report("served ", text_temp("%" PRId64, now_us));
         } else {
             report_failure(&self->running[i], status);
         }

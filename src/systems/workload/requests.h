@@ -10,7 +10,7 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-enum { REQUEST_LIMIT_S = 30 }; /* then a request is killed */
+enum { REQUEST_TIMEOUT_S = 30 }; /* then a request is killed */
 
 /* It begins all zero, but for `command`. */
 struct requests {
@@ -22,10 +22,10 @@ struct requests {
         pid_t pid;  /* and its group; 0: this place is free */
         int output; /* a file in memory with all that it prints */
         int64_t started_us;
-    } running[REQUEST_LIMIT_S + 1];
+    } running[REQUEST_TIMEOUT_S + 1];
 };
 
 /* Starts a request if one is due, and kills those that are over the limit. */
-void requests_serve(struct requests *self, int64_t now_us);
+void requests_poll(struct requests *self, int64_t now_us);
 /* Takes the end of any child, with the status that a shell would report. */
-void requests_take_exit(struct requests *self, pid_t pid, int status, int64_t now_us);
+void requests_handle_exit(struct requests *self, pid_t pid, int status, int64_t now_us);

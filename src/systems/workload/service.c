@@ -36,14 +36,15 @@
 #include "systems/workload/patterns.h"
 #include "systems/workload/repeats.h"
 
-#define ALONE_US (8 * US_PER_S)     /* the first copy may need the others, or be slow to start */
-#define NO_MATCH_US (30 * US_PER_S) /* without --set patience, no line is waited for any longer */
+#define HEAD_START_US (8 * US_PER_S) /* the first copy may need the others, or be slow to start */
+#define NO_MATCH_TIMEOUT_US                                                                        \
+    (30 * US_PER_S)                 /* without --set patience, no line is waited for any longer */
 #define REPEATS_US (3 * US_PER_S)   /* so long a service prints the same, and is surely at work */
 #define ELECTION_US (15 * US_PER_S) /* from the first work on, several nodes may lead so long */
-enum { REPEATS_LEAST = 8, EXITS_MOST = 3 };
+enum { REPEATS_MIN = 8, EXITS_MAX = 3 };
 
-static struct ring *ring_of(const struct service *self) {
-    return &self->host->sim.ring;
+static struct network *network_of(const struct service *self) {
+    return &self->host->sim.network;
 }
 
 static const char *role_of(const struct service *self, uint8_t node) {
@@ -58,60 +59,60 @@ static bool has_worked(const struct service *self) {
     return self->work.lock_count > 0;
 }
 
-static const char *noun(const struct service *self) {
+static const char *subject_noun(const struct service *self) {
     return self->work.is_election ? "program" : "service";
 }
 
 void service_init(struct service *self, struct host *host) {
     self->host = host;
     self->store = header_store(&host->header);
-    self->copies = header_copies(&host->header);
+    self->instances = header_instances(&host->header);
     work_init(&self->work, &host->header);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        self->copy[i].first_begun_us = TIME_NEVER;
-        self->copy[i].begun_us = TIME_NEVER;
-        self->copy[i].exited_us = TIME_PAST;
+        self->instance[i].first_begun_us = TIME_NEVER;
+        self->instance[i].begun_us = TIME_NEVER;
+        self->instance[i].exited_us = TIME_PAST;
     }
 }
 
 /* ---- lives ---- */
 
-static void begin_copy(struct service *self, uint8_t node) {
-    struct service_copy *copy = &self->copy[node];
-    copy->begun_us = ring_of(self)->now_us;
-    copy->first_begun_us = time_min(copy->first_begun_us, copy->begun_us);
+static void begin_instance(struct service *self, uint8_t node) {
+    struct service_instance *instance = &self->instance[node];
+    instance->begun_us = network_of(self)->now_us;
+    instance->first_begun_us = time_min(instance->first_begun_us, instance->begun_us);
     if ((node != 0 && !self->work.is_election) || has_worked(self))
         send_line(self, node, "quiet");
     send_line(self, node, "begin");
 }
 
-static void tell_work(struct service *self, enum event_kind kind, uint8_t node) {
+static void notify_work(struct service *self, enum event_kind kind, uint8_t node) {
     struct event event;
-    make_event(&event, ring_of(self)->now_us, kind, node);
+    make_event(&event, network_of(self)->now_us, kind, node);
     work_event(&self->work, &event);
 }
 
-void service_follow_lives(struct service *self) {
+void service_sync_nodes(struct service *self) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (!set_has(self->copies, i))
+        if (!set_has(self->instances, i))
             continue;
 
-        const struct ring_node *node = &ring_of(self)->node[i];
-        struct service_copy *copy = &self->copy[i];
-        if (node->alive != copy->is_alive) {
-            tell_work(self, node->alive ? EVENT_START : EVENT_STOP, i);
-            copy->begun_us = TIME_NEVER;
-            copy->exited_us = TIME_PAST;
-            copy->clock_real_us = sys_real_ns() / 1000;
-            if (node->alive && copy->is_wanted)
-                begin_copy(self, i);
-        } else if (node->paused != copy->is_paused) {
-            tell_work(self, node->paused ? EVENT_PAUSE : EVENT_RESUME, i);
+        const struct network_node *node = &network_of(self)->node[i];
+        struct service_instance *instance = &self->instance[i];
+        if (node->alive != instance->is_alive) {
+            notify_work(self, node->alive ? EVENT_START : EVENT_STOP, i);
+            instance->begun_us = TIME_NEVER;
+            instance->exited_us = TIME_PAST;
+            instance->clock_real_us = sys_real_ns() / 1000;
+            if (node->alive && instance->should_run)
+                begin_instance(self, i);
+        } else if (node->paused != instance->is_paused) {
+            notify_work(self, node->paused ? EVENT_PAUSE : EVENT_RESUME, i);
         }
 
-        copy->is_alive = node->alive;
-        copy->is_paused = node->paused;
+        instance->is_alive = node->alive;
+        instance->is_paused = node->paused;
     }
 }
 
@@ -125,36 +126,36 @@ static const char *store_role(const struct service *self, const char *role, bool
     return leads ? header_leading_role(&self->host->header) : "store";
 }
 
-bool service_take_store_state(struct service *self, uint8_t node, const struct state_line *line) {
+bool service_handle_store_state(struct service *self, uint8_t node, const struct state_line *line) {
     struct parsed_line state = { .fields = STATE_HAS_ROLE };
-    text_copy(state.role, sizeof state.role, store_role(self, line->role, line->leads));
+    text_copy(state.role, sizeof state.role, store_role(self, line->role, line->is_leader));
     const bool has_changed = !text_equal(state.role, role_of(self, node));
-    host_state(self->host, node, &state);
+    host_handle_state(self->host, node, &state);
     return has_changed;
 }
 
 /* Returns when a copy that was started at begun_us is taken to compete for the lock.  Several start
  * at once, which takes longer than it took the first. */
-static int64_t competes_us(const struct service *self, int64_t begun_us) {
-    if (self->start_takes_us == 0)
+static int64_t competes_from_us(const struct service *self, int64_t begun_us) {
+    if (self->startup_duration_us == 0)
         return TIME_NEVER;
-    return time_plus(begun_us, self->start_takes_us * 3 / 2 + US_PER_S / 2);
+    return time_plus(begun_us, self->startup_duration_us * 3 / 2 + US_PER_S / 2);
 }
 
 static const char *role_by_work(const struct service *self, uint8_t node) {
-    const struct service_copy *copy = &self->copy[node];
+    const struct service_instance *instance = &self->instance[node];
     /* Roles follow the lines that have been emitted, so they must not expect later ones yet. */
-    const int64_t now_us = ring_of(self)->now_us;
+    const int64_t now_us = network_of(self)->now_us;
     const int64_t known_us = time_max(now_us - WORK_LAG_US, self->printed_us);
 
     if (set_has(work_leaders(&self->work, known_us), node))
         return "leader";
     if (set_has(work_all_workers(&self->work, known_us), node) && !self->work.is_election)
         return ROLE_NAME_WORKING;
-    if (now_us >= competes_us(self, copy->begun_us) ||
-        self->work.copy[node].worked_us >= copy->begun_us)
+    if (now_us >= competes_from_us(self, instance->begun_us) ||
+        self->work.instance[node].worked_us >= instance->begun_us)
         return self->work.is_election ? "follower" : ROLE_NAME_STANDBY;
-    return copy->exited_us != TIME_PAST ? ROLE_NAME_RESTARTING : ROLE_NAME_STARTING;
+    return instance->exited_us != TIME_PAST ? ROLE_NAME_RESTARTING : ROLE_NAME_STARTING;
 }
 
 /* Those that stop leading come first, or a handover would show two leaders for an instant. */
@@ -162,14 +163,14 @@ static void update_roles(struct service *self) {
     if (self->work.is_election && !system_setup(&self->host->header)->has_roles_by_work)
         return;
 
-    const int64_t now_us = ring_of(self)->now_us;
-    const bool is_any_at_work = !set_is_empty(
-        set_or(work_all_workers(&self->work, now_us), work_leaders(&self->work, now_us)));
+    const int64_t now_us = network_of(self)->now_us;
+    const bool is_any_working = !set_is_empty(
+        set_union(work_all_workers(&self->work, now_us), work_leaders(&self->work, now_us)));
     for (int leaders = 0; leaders < 2; leaders++) {
         for (uint8_t i = 0; i < NODES_MAX; i++) {
             /* One that is paused keeps its role until another works. */
-            const struct ring_node *node = &ring_of(self)->node[i];
-            if (!set_has(self->copies, i) || !node->alive || (node->paused && !is_any_at_work))
+            const struct network_node *node = &network_of(self)->node[i];
+            if (!set_has(self->instances, i) || !node->alive || (node->paused && !is_any_working))
                 continue;
 
             struct parsed_line state = { .fields = STATE_HAS_ROLE };
@@ -179,7 +180,7 @@ static void update_roles(struct service *self) {
                 continue;
 
             self->host->node[i].names_leader = false;
-            host_state(self->host, i, &state);
+            host_handle_state(self->host, i, &state);
         }
     }
 }
@@ -195,83 +196,85 @@ static void enqueue(struct service *self, const struct event *event) {
 }
 
 /* Takes a text and the tab after it. */
-static void take_text(const char **at, char *out, size_t bytes) {
+static void parse_field(const char **at, char *out, size_t bytes) {
     const size_t length = strcspn(*at, "\t");
-    struct text text = text_in(out, bytes);
+    struct text text = text_init(out, bytes);
     text_add_n(&text, *at, length);
     *at += length + ((*at)[length] == '\t');
 }
 
 static void on_work(struct service *self, uint8_t node, const char *at) {
     struct event event;
-    struct system_event *own = system_event(&event);
+    struct system_event *fields = system_event(&event);
     system_event_make(&event, 0, SYSTEM_EVENT_WORK, node);
-    own->work_kind = (uint8_t)((uint64_t)copy_output_take_number(&at) % PATTERN_KINDS);
-    own->printed_us = copy_output_take_number(&at);
-    own->merged_lines = (uint32_t)copy_output_take_number(&at);
+    fields->work_kind = (uint8_t)((uint64_t)instance_output_parse_number(&at) % PATTERN_KINDS);
+    fields->printed_us = instance_output_parse_number(&at);
+    fields->merged_lines = (uint32_t)instance_output_parse_number(&at);
 
     struct work_line *line = work_line(&event);
-    take_text(&at, event.own_name, sizeof event.own_name);
-    take_text(&at, line->job, sizeof line->job);
-    take_text(&at, line->token, sizeof line->token);
-    take_text(&at, line->text, sizeof line->text);
+    parse_field(&at, event.custom_name, sizeof event.custom_name);
+    parse_field(&at, line->job, sizeof line->job);
+    parse_field(&at, line->token, sizeof line->token);
+    parse_field(&at, line->text, sizeof line->text);
     enqueue(self, &event);
 }
 
 static void on_ended(struct service *self, uint8_t node, const char *at) {
     struct event event;
     system_event_make(&event, 0, SYSTEM_EVENT_EXIT, node);
-    system_event(&event)->exit_status = (uint8_t)copy_output_take_number(&at);
-    system_event(&event)->printed_us = copy_output_take_number(&at);
-    text_copy(event.own_text, sizeof event.own_text, at);
+    system_event(&event)->exit_status = (uint8_t)instance_output_parse_number(&at);
+    system_event(&event)->printed_us = instance_output_parse_number(&at);
+    text_copy(event.custom_text, sizeof event.custom_text, at);
     enqueue(self, &event);
 }
 
 /* Keeps the last lines for a message, and counts how often the same one comes. */
-static void on_said(struct service *self, const char *line) {
-    const uint64_t shape = repeats_shape(line);
-    if (shape != self->shape) {
-        self->shape = shape;
-        self->repeats = 0;
-        self->repeats_from_us = ring_of(self)->now_us;
+static void on_unmatched_line(struct service *self, const char *line) {
+    const uint64_t fingerprint = repeats_fingerprint(line);
+    if (fingerprint != self->fingerprint) {
+        self->fingerprint = fingerprint;
+        self->repeat_count = 0;
+        self->repeats_from_us = network_of(self)->now_us;
     }
 
-    self->repeats++;
-    memmove(self->said[0], self->said[1], sizeof self->said - sizeof self->said[0]);
-    text_copy(self->said[SERVICE_SAID_LINES - 1], sizeof self->said[0], line);
+    self->repeat_count++;
+    memmove(self->unmatched_lines[0], self->unmatched_lines[1],
+            sizeof self->unmatched_lines - sizeof self->unmatched_lines[0]);
+    text_copy(self->unmatched_lines[SERVICE_UNMATCHED_LINES - 1], sizeof self->unmatched_lines[0],
+              line);
 }
 
 /* `since` is the real time from which the copy waits, or NULL if it no longer does. */
-static void on_unanswered(struct service *self, uint8_t node, const char *since) {
+static void on_blocked(struct service *self, uint8_t node, const char *since) {
     struct event event;
-    system_event_make(&event, ring_of(self)->now_us, SYSTEM_EVENT_UNANSWERED, node);
-    event.ended = since == NULL;
-    event.span_from_us = since != NULL
-                             ? copy_output_cluster_us(copy_output_take_number(&since), event.t_us)
-                             : self->work.copy[node].unanswered_us;
+    system_event_make(&event, network_of(self)->now_us, SYSTEM_EVENT_STORE_WAIT, node);
+    event.has_exited = since == NULL;
+    event.span_from_us =
+        since != NULL ? instance_output_cluster_us(instance_output_parse_number(&since), event.t_us)
+                      : self->work.instance[node].store_wait_since_us;
     if (event.span_from_us == TIME_NEVER)
         return;
 
-    ring_emit(ring_of(self), &event);
+    network_emit(network_of(self), &event);
     work_event(&self->work, &event);
 }
 
-bool service_take_line(struct service *self, uint8_t node, const char *line) {
+bool service_handle_line(struct service *self, uint8_t node, const char *line) {
     const char *rest = line + strcspn(line, " ");
     rest += *rest == ' ';
 
-    if (text_starts(line, "clock "))
-        self->copy[node].clock_real_us = copy_output_take_number(&rest);
-    else if (text_starts(line, "work "))
+    if (text_starts_with(line, "clock "))
+        self->instance[node].clock_real_us = instance_output_parse_number(&rest);
+    else if (text_starts_with(line, "work "))
         on_work(self, node, rest);
-    else if (text_starts(line, "exit "))
+    else if (text_starts_with(line, "exit "))
         on_ended(self, node, rest);
-    else if (text_starts(line, "said "))
-        on_said(self, rest);
-    else if (text_starts(line, "waits "))
-        on_unanswered(self, node, rest);
+    else if (text_starts_with(line, "said "))
+        on_unmatched_line(self, rest);
+    else if (text_starts_with(line, "waits "))
+        on_blocked(self, node, rest);
     else if (text_equal(line, "answered"))
-        on_unanswered(self, node, NULL);
+        on_blocked(self, node, NULL);
     else
         return false;
 
@@ -281,47 +284,48 @@ bool service_take_line(struct service *self, uint8_t node, const char *line) {
 /* Has every running copy reported all that it has printed up to this real time? */
 static bool is_complete(const struct service *self, int64_t real_us) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(self->copies, i) && ring_runs(ring_of(self), i) &&
-            self->copy[i].clock_real_us < real_us)
+        if (set_has(self->instances, i) && network_is_running(network_of(self), i) &&
+            self->instance[i].clock_real_us < real_us)
             return false;
     }
 
     return true;
 }
 
-static bool has_lasted(const struct service_copy *copy, int64_t now_us) {
-    return copy->first_matched_us != 0 && now_us - copy->first_matched_us >= FALSE_START_US;
+static bool has_lasted(const struct service_instance *instance, int64_t now_us) {
+    return instance->first_matched_us != 0 && now_us - instance->first_matched_us >= FALSE_START_US;
 }
 
-static void count_false_starts(struct service_copy *copy, const struct event *event) {
-    const struct system_event *own = system_event(event);
+static void count_false_starts(struct service_instance *instance, const struct event *event) {
+    const struct system_event *fields = system_event(event);
     if (system_event_kind(event) != SYSTEM_EVENT_EXIT) {
-        if (copy->first_matched_us == 0)
-            copy->first_matched_us = own->printed_us;
+        if (instance->first_matched_us == 0)
+            instance->first_matched_us = fields->printed_us;
         return;
     }
 
-    const bool is_false =
-        own->exit_status != 0 && copy->first_matched_us != 0 && !has_lasted(copy, own->printed_us);
-    copy->false_starts = is_false ? copy->false_starts + 1 : 0;
-    copy->first_matched_us = 0;
+    const bool is_false = fields->exit_status != 0 && instance->first_matched_us != 0 &&
+                          !has_lasted(instance, fields->printed_us);
+    instance->false_starts = is_false ? instance->false_starts + 1 : 0;
+    instance->first_matched_us = 0;
 }
 
 /* Notes what a line tells about the start of its copy. */
-static void note_line(struct service *self, const struct event *event) {
-    const struct system_event *own = system_event(event);
-    struct service_copy *copy = &self->copy[event->node];
-    count_false_starts(copy, event);
+static void update_startup(struct service *self, const struct event *event) {
+    const struct system_event *fields = system_event(event);
+    struct service_instance *instance = &self->instance[event->node];
+    count_false_starts(instance, event);
     if (system_event_kind(event) == SYSTEM_EVENT_EXIT) {
-        copy->exited_us = own->printed_us;
-        copy->begun_us = own->printed_us + MEMBER_RESTART_US;
-        text_copy(copy->last_words, sizeof copy->last_words, event->own_text);
-    } else if (self->start_takes_us == 0 && own->work_kind != WORK_ENDS) {
+        instance->exited_us = fields->printed_us;
+        instance->begun_us = fields->printed_us + MEMBER_RESTART_US;
+        text_copy(instance->stderr_tail, sizeof instance->stderr_tail, event->custom_text);
+    } else if (self->startup_duration_us == 0 && fields->work_kind != WORK_ENDS) {
         /* Up to a period of that time may have been the wait for the first job. */
-        const int64_t took_us = time_max(time_minus(own->printed_us, copy->begun_us), 1);
-        self->start_takes_us = time_max(took_us - self->work.every_us, time_min(took_us, ALONE_US));
+        const int64_t took_us = time_max(time_minus(fields->printed_us, instance->begun_us), 1);
+        self->startup_duration_us =
+            time_max(took_us - self->work.every_us, time_min(took_us, HEAD_START_US));
         for (uint8_t i = 0; i < NODES_MAX; i++) {
-            if (set_has(self->copies, i) && ring_of(self)->node[i].alive)
+            if (set_has(self->instances, i) && network_of(self)->node[i].alive)
                 send_line(self, i, "quiet");
         }
     }
@@ -332,71 +336,72 @@ static void check_groups(struct service *self, const struct event *event) {
     const char *token = work_line(event)->token;
     uint64_t number;
     if (token[0] != '\0' && !text_parse_uint(token, strlen(token), &number))
-        (void)err_describe(&self->wrong_group, ERR_USAGE,
+        (void)err_describe(&self->group_error, ERR_USAGE,
                            "the group `token` has matched `%s` on %s, but a fencing token is a "
                            "whole number of up to 64 bits, without a sign",
                            token, node_name(event->node));
-    else if (work_find_lock(&self->work, event->own_name) == WORK_LOCKS_MAX)
+    else if (work_find_lock(&self->work, event->custom_name) == WORK_LOCKS_MAX)
         (void)err_describe(
-            &self->wrong_group, ERR_USAGE,
+            &self->group_error, ERR_USAGE,
             "the group `lock` has matched more than %d different locks, such as `%s` "
             "and `%s`; for what is to be done once, name the group `job`",
-            (int)WORK_LOCKS_MAX, self->work.lock[0].name, event->own_name);
+            (int)WORK_LOCKS_MAX, self->work.lock[0].name, event->custom_name);
 }
 
 bool service_emit_line(struct service *self) {
-    struct ring *ring = ring_of(self);
+    struct network *ring = network_of(self);
     if (self->queued == 0 ||
         (service_has_space(self) && !is_complete(self, system_event(&self->queue[0])->printed_us)))
         return false;
 
     struct event event = self->queue[0];
-    struct system_event *own = system_event(&event);
+    struct system_event *fields = system_event(&event);
     memmove(self->queue, self->queue + 1, (size_t)--self->queued * sizeof *self->queue);
     /* Their order is kept even where cluster time has stood still. */
-    self->printed_us = time_min(
-        time_max(copy_output_cluster_us(own->printed_us, ring->now_us), self->printed_us + 1),
-        ring->now_us);
-    own->printed_us = self->printed_us;
+    self->printed_us =
+        time_min(time_max(instance_output_cluster_us(fields->printed_us, ring->now_us),
+                          self->printed_us + 1),
+                 ring->now_us);
+    fields->printed_us = self->printed_us;
     event.t_us = ring->now_us;
 
-    if (system_event_kind(&event) == SYSTEM_EVENT_WORK && own->work_kind != WORK_ENDS)
+    if (system_event_kind(&event) == SYSTEM_EVENT_WORK && fields->work_kind != WORK_ENDS)
         check_groups(self, &event);
 
     if (system_event_kind(&event) == SYSTEM_EVENT_WORK)
-        job_history_complete(&self->jobs, system_setup(&self->host->header), &self->work, &event);
+        job_history_annotate(&self->jobs, system_setup(&self->host->header), &self->work, &event);
 
-    ring_emit(ring, &event);
+    network_emit(ring, &event);
     work_event(&self->work, &event);
-    note_line(self, &event);
+    update_startup(self, &event);
     update_roles(self);
     return true;
 }
 
 /* ---- the start ---- */
 
-static void start_copies(struct service *self) {
+static void start_instances(struct service *self) {
     const bool is_all =
         self->work.is_election || has_worked(self) ||
-        ring_of(self)->now_us >= time_plus(self->copy[0].first_begun_us, ALONE_US) ||
-        !ring_of(self)->node[0].alive;
+        network_of(self)->now_us >= time_plus(self->instance[0].first_begun_us, HEAD_START_US) ||
+        !network_of(self)->node[0].alive;
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (!set_has(self->copies, i) || self->copy[i].is_wanted || (i > 0 && !is_all))
+        if (!set_has(self->instances, i) || self->instance[i].should_run || (i > 0 && !is_all))
             continue;
 
-        self->copy[i].is_wanted = true;
-        if (ring_of(self)->node[i].alive)
-            begin_copy(self, i);
+        self->instance[i].should_run = true;
+        if (network_of(self)->node[i].alive)
+            begin_instance(self, i);
     }
 }
 
 /* Returns the running copies that may not compete for the lock yet. */
-static struct node_set starting_copies(const struct service *self) {
+static struct node_set starting_instances(const struct service *self) {
     struct node_set starting = SET_EMPTY;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (set_has(self->copies, i) && ring_runs(ring_of(self), i) &&
-            ring_of(self)->now_us < competes_us(self, self->copy[i].first_begun_us))
+        if (set_has(self->instances, i) && network_is_running(network_of(self), i) &&
+            network_of(self)->now_us < competes_from_us(self, self->instance[i].first_begun_us))
             starting = set_with(starting, i);
     }
 
@@ -404,25 +409,27 @@ static struct node_set starting_copies(const struct service *self) {
 }
 
 static enum work_kind first_pattern(const struct service *self) {
-    return self->work.is_belief ? WORK_BEGINS : WORK_PIECE;
+    return self->work.uses_begin_end ? WORK_BEGINS : WORK_PIECE;
 }
 
 bool service_election_is_overdue(const struct service *self) {
-    return has_worked(self) && ring_of(self)->now_us >= self->work.lock[0].first_us + ELECTION_US;
+    return has_worked(self) &&
+           network_of(self)->now_us >= self->work.lock[0].first_us + ELECTION_US;
 }
 
 void service_describe_start(const struct service *self, struct text *out) {
     if (!has_worked(self))
-        text_addf(out, "no line of the %s has matched %s", noun(self),
+        text_addf(out, "no line of the %s has matched %s", subject_noun(self),
                   patterns_option(first_pattern(self)));
-    else if (!set_is_empty(starting_copies(self)))
+    else if (!set_is_empty(starting_instances(self)))
         text_addf(out, "the others get the time to start that the first has needed");
-    else if (work_rhythm_is_known(&self->work, ring_of(self)->now_us))
+    else if (work_cadence_is_known(&self->work, network_of(self)->now_us))
         text_add(out, "one node must work alone for a while");
     else
         text_addf(out, "too few lines have come to know how often the %s works: give --every DUR%s",
-                  noun(self),
-                  self->work.is_belief || (self->work.lock[0].gaps > 0 && !self->work.is_election)
+                  subject_noun(self),
+                  self->work.uses_begin_end ||
+                          (self->work.lock[0].gaps > 0 && !self->work.is_election)
                       ? ""
                       : ". A line that is printed only once, when a node begins to lead or to "
                         "work, needs --begins and --ends in place of --works");
@@ -430,71 +437,73 @@ void service_describe_start(const struct service *self, struct text *out) {
 
 /* Is it pointless to wait for the first line of work any longer? */
 static bool will_not_match(const struct service *self) {
-    const int64_t now_us = ring_of(self)->now_us,
-                  given_us = self->host->header.programs.patience_us;
-    const int64_t waited_us = time_minus(now_us, self->copy[0].first_begun_us);
-    if (given_us > 0)
-        return waited_us >= given_us;
+    const int64_t now_us = network_of(self)->now_us,
+                  timeout_us = self->host->header.programs.wait_timeout_us;
+    const int64_t waited_us = time_minus(now_us, self->instance[0].first_begun_us);
+    if (timeout_us > 0)
+        return waited_us >= timeout_us;
 
     /* Between its jobs a scheduled service may print anything. */
-    const int64_t rest_us = 2 * self->work.every_us;
-    return waited_us >= NO_MATCH_US + rest_us || self->work.copy[0].exits >= EXITS_MOST ||
-           (!self->work.is_election && self->repeats >= REPEATS_LEAST &&
-            now_us - self->repeats_from_us >= REPEATS_US + rest_us);
+    const int64_t idle_us = 2 * self->work.every_us;
+    return waited_us >= NO_MATCH_TIMEOUT_US + idle_us ||
+           self->work.instance[0].exits >= EXITS_MAX ||
+           (!self->work.is_election && self->repeat_count >= REPEATS_MIN &&
+            now_us - self->repeats_from_us >= REPEATS_US + idle_us);
 }
 
 #define PORT_HINT "\nDoes it look for this --store, at the usual port?"
 
 /* Has the first copy failed right after its first match, and no copy done better? */
-static bool starts_falsely(const struct service *self) {
+static bool has_false_start(const struct service *self) {
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (has_lasted(&self->copy[i], ring_of(self)->now_us))
+        if (has_lasted(&self->instance[i], network_of(self)->now_us))
             return false;
     }
 
-    return self->copy[0].false_starts > 0 && !self->is_disturbed;
+    return self->instance[0].false_starts > 0 && !self->has_seen_fault;
 }
 
-static enum err refuse_exits(const struct service *self, struct err_info *info) {
-    const char *words = self->copy[0].last_words;
-    struct text text = text_in(info->text, sizeof info->text);
+static enum err describe_exit_failure(const struct service *self, struct err_info *info) {
+    const char *tail = self->instance[0].stderr_tail;
+    struct text text = text_init(info->text, sizeof info->text);
     text_addf(&text, "the service cannot start: it has exited %u times",
-              (unsigned)self->work.copy[0].exits);
+              (unsigned)self->work.instance[0].exits);
     if (!has_worked(self))
         text_addf(&text, ", and no line has matched %s", patterns_option(first_pattern(self)));
-    if (words[0] != '\0')
-        text_addf(&text, "; its last words: %s", words);
-    if (text_find(words, strlen(words), "refused") >= 0)
+    if (tail[0] != '\0')
+        text_addf(&text, "; its last words: %s", tail);
+    if (text_find(tail, strlen(tail), "refused") >= 0)
         text_add(&text, PORT_HINT);
     return ERR_USAGE;
 }
 
-static enum err refuse_pattern(const struct service *self, struct err_info *info) {
+static enum err describe_no_match(const struct service *self, struct err_info *info) {
     const struct programs *programs = &self->host->header.programs;
-    const int64_t waited_us = ring_of(self)->now_us - self->copy[0].first_begun_us;
-    struct text text = text_in(info->text, sizeof info->text);
-    if (programs->patience_us == 0 && waited_us < NO_MATCH_US)
+    const int64_t waited_us = network_of(self)->now_us - self->instance[0].first_begun_us;
+    struct text text = text_init(info->text, sizeof info->text);
+    if (programs->wait_timeout_us == 0 && waited_us < NO_MATCH_TIMEOUT_US)
         text_add(&text, "the service keeps printing one kind of line, and no line has matched");
     else
         text_addf(&text, "in %s no line of the %s has matched", short_seconds(waited_us).data,
-                  noun(self));
+                  subject_noun(self));
 
     text_addf(&text, " %s `%.50s`", patterns_option(first_pattern(self)),
-              self->work.is_belief ? programs_setup(programs)->begins
-                                   : programs_setup(programs)->works);
-    text_add(&text, self->repeats > 0 ? "\nIts last lines were:" : "; it has printed nothing");
+              self->work.uses_begin_end ? programs_setup(programs)->begins
+                                        : programs_setup(programs)->works);
+    text_add(&text, self->repeat_count > 0 ? "\nIts last lines were:" : "; it has printed nothing");
     bool is_refused = false;
-    for (int i = 0; i < SERVICE_SAID_LINES; i++) {
-        is_refused |= text_find(self->said[i], strlen(self->said[i]), "refused") >= 0;
-        if (self->said[i][0] != '\0')
-            text_addf(&text, "\n    %s", self->said[i]);
+    for (int i = 0; i < SERVICE_UNMATCHED_LINES; i++) {
+        is_refused |=
+            text_find(self->unmatched_lines[i], strlen(self->unmatched_lines[i]), "refused") >= 0;
+        if (self->unmatched_lines[i][0] != '\0')
+            text_addf(&text, "\n    %s", self->unmatched_lines[i]);
     }
 
     if (self->work.is_election)
         text_add(&text, STORE_HINT);
     if (is_refused && !self->work.is_election)
         text_add(&text, PORT_HINT);
-    else if (programs->patience_us == 0)
+    else if (programs->wait_timeout_us == 0)
         text_add(&text, self->work.every_us == 0
                             ? "\nIf it works only now and then, give --every DUR."
                             : "\nIf it needs longer to start, give --set patience=DUR.");
@@ -503,20 +512,21 @@ static enum err refuse_pattern(const struct service *self, struct err_info *info
 
 /* Returns ERR_USAGE if the service will never start in a way that can be judged. */
 static enum err check_start(const struct service *self, struct err_info *info) {
-    const int64_t now_us = ring_of(self)->now_us;
-    const int64_t limit_us = header_start_us(&self->host->header);
+    const int64_t now_us = network_of(self)->now_us;
+    const int64_t limit_us = header_startup_timeout_us(&self->host->header);
     if (!has_worked(self) && !will_not_match(self))
         return ERR_NONE;
     if (!has_worked(self))
-        return self->work.copy[0].exits > 1 ? refuse_exits(self, info) : refuse_pattern(self, info);
-    if (starts_falsely(self) && self->copy[0].false_starts >= EXITS_MOST)
-        return refuse_exits(self, info);
+        return self->work.instance[0].exits > 1 ? describe_exit_failure(self, info)
+                                                : describe_no_match(self, info);
+    if (has_false_start(self) && self->instance[0].false_starts >= EXITS_MAX)
+        return describe_exit_failure(self, info);
 
     if (now_us < time_plus(self->work.lock[0].first_us, limit_us))
         return ERR_NONE;
 
-    struct text text = text_in(info->text, sizeof info->text);
-    text_addf(&text, "the %s has not started within %s: ", noun(self),
+    struct text text = text_init(info->text, sizeof info->text);
+    text_addf(&text, "the %s has not started within %s: ", subject_noun(self),
               short_seconds(limit_us).data);
     service_describe_start(self, &text);
     return ERR_USAGE;
@@ -525,37 +535,37 @@ static enum err check_start(const struct service *self, struct err_info *info) {
 /* Warns of a waiting copy that keeps ending, since it may be unable to take over. */
 static void warn_of_exits(struct service *self) {
     for (uint8_t i = 1; i < NODES_MAX; i++) {
-        if (self->work.copy[i].exits == 0 || self->work.copy[i].worked_us != TIME_PAST)
+        if (self->work.instance[i].exits == 0 || self->work.instance[i].worked_us != TIME_PAST)
             continue;
 
         struct text note = text_local(NOTE_BYTES);
         text_addf(&note, "the service on %s has exited before any fault: %s", node_name(i),
-                  self->copy[i].last_words);
-        ring_note(ring_of(self), NOTE_WARNING, note.data);
+                  self->instance[i].stderr_tail);
+        network_note(network_of(self), NOTE_WARNING, note.data);
         return;
     }
 }
 
 enum err service_tick(struct service *self, struct err_info *info) {
-    struct ring *ring = ring_of(self);
-    start_copies(self);
+    struct network *ring = network_of(self);
+    start_instances(self);
     update_roles(self);
-    if (self->wrong_group.text[0] != '\0') {
-        *info = self->wrong_group;
+    if (self->group_error.text[0] != '\0') {
+        *info = self->group_error;
         return ERR_USAGE;
     }
 
     if (self->is_ready)
         return ERR_NONE;
 
-    self->is_ready = !self->is_held && !starts_falsely(self) &&
-                     work_rhythm_is_known(&self->work, ring->now_us) &&
-                     set_is_empty(starting_copies(self));
+    self->is_ready = !self->is_blocked_by_system && !has_false_start(self) &&
+                     work_cadence_is_known(&self->work, ring->now_us) &&
+                     set_is_empty(starting_instances(self));
     if (!self->is_ready)
-        return self->is_disturbed ? ERR_NONE : check_start(self, info);
+        return self->has_seen_fault ? ERR_NONE : check_start(self, info);
 
     warn_of_exits(self);
-    ring_emit_node(ring, EVENT_READY, NODE_NONE);
-    tell_work(self, EVENT_READY, NODE_NONE);
+    network_emit_node(ring, EVENT_READY, NODE_NONE);
+    notify_work(self, EVENT_READY, NODE_NONE);
     return ERR_NONE;
 }

@@ -17,38 +17,40 @@
 #include "systems/subject/trace/work.h"
 #include "systems/workload/job_history.h"
 
-enum { SERVICE_QUEUE_MAX = 512, SERVICE_SAID_LINES = 2 };
+enum { SERVICE_QUEUE_MAX = 512, SERVICE_UNMATCHED_LINES = 2 };
 /* So many events may come of one line that is taken from the queue, or of one tick. */
 enum { SERVICE_EVENTS_MAX = 2 * NODES_MAX + 4 };
 
-struct service_copy {
+struct service_instance {
     bool is_alive, is_paused; /* as `work` knows it */
-    bool is_wanted;           /* its turn to start has come */
+    bool should_run;          /* its turn to start has come */
     int64_t first_begun_us;   /* when it had; TIME_NEVER */
     int64_t begun_us;         /* when its service was last started, or will be again; TIME_NEVER */
     int64_t clock_real_us;    /* it has reported all lines up to then */
     int64_t exited_us;        /* when its service last ended by itself; TIME_PAST */
     int64_t first_matched_us; /* since then; 0: no line has */
     uint32_t false_starts;    /* in a row; see FALSE_START_US */
-    char last_words[EVENT_TEXT_BYTES];
+    char stderr_tail[EVENT_TEXT_BYTES];
 };
 
 struct service {
     struct host *host; /* borrowed */
-    struct node_set copies, store;
+    struct node_set instances, store;
     struct work work;
-    struct service_copy copy[NODES_MAX];
-    int64_t start_takes_us; /* from the start of the first copy to its work; 0: not known yet */
+    struct service_instance instance[NODES_MAX];
+    int64_t
+        startup_duration_us; /* from the start of the first copy to its work; 0: not known yet */
     bool is_ready;
-    bool is_held;      /* set by the owner: one's own system has not started in other respects */
-    bool is_disturbed; /* set by the owner: after a fault, a slow start is no error */
-    struct err_info wrong_group; /* what a group should not have matched, or "" */
+    bool is_blocked_by_system;   /* set by the owner: one's own system has not started in other
+                                    respects */
+    bool has_seen_fault;         /* set by the owner: after a fault, a slow start is no error */
+    struct err_info group_error; /* what a group should not have matched, or "" */
 
     /* What the first copy has printed while no pattern has matched. */
-    char said[SERVICE_SAID_LINES][150];
-    uint32_t repeats; /* of lines that are the last one but for their digits, … */
+    char unmatched_lines[SERVICE_UNMATCHED_LINES][150];
+    uint32_t repeat_count; /* of lines that are the last one but for their digits, … */
     int64_t repeats_from_us;
-    uint64_t shape; /* … which have this hash */
+    uint64_t fingerprint; /* … which have this hash */
 
     /* Events with a real time in printed_us, in that order. */
     int queued;
@@ -62,12 +64,12 @@ void service_init(struct service *self, struct host *host);
 
 /* Takes in that nodes have started, stopped, been paused or resumed.  Call it right after each.
  * On a struct that is all zero it does nothing. */
-void service_follow_lives(struct service *self);
+void service_sync_nodes(struct service *self);
 /* Takes a line from a member.  Returns false if it is none that only a copy sends. */
-bool service_take_line(struct service *self, uint8_t node, const char *line);
+bool service_handle_line(struct service *self, uint8_t node, const char *line);
 /* Takes the state of a node of the store.  Its own terms and votes are left out: they have nothing
  * to do with who holds the lock.  Returns whether its role has changed. */
-bool service_take_store_state(struct service *self, uint8_t node, const struct state_line *line);
+bool service_handle_store_state(struct service *self, uint8_t node, const struct state_line *line);
 
 /* Is there space for another line? */
 static inline bool service_has_space(const struct service *self) {

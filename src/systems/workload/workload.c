@@ -30,8 +30,8 @@
 
 enum { RETURN_FAILOVERS = 4 }; /* reading waits so many failovers for a member that was revived */
 
-void workload_init(struct workload *self, struct members *members, const struct network *network,
-                   struct event_sink *sink) {
+void workload_init(struct workload *self, struct members *members,
+                   const struct virtual_network *network, struct event_sink *sink) {
     self->host = members->host;
     self->setup = members->setup;
     self->members = members;
@@ -48,55 +48,56 @@ void workload_close(struct workload *self) {
 
 /* Returns the clients, with their clock set to the present. */
 static struct clients *clients_of(struct workload *self) {
-    self->clients.now_us = self->host->sim.ring.now_us;
+    self->clients.now_us = self->host->sim.network.now_us;
     return &self->clients;
 }
 
 void workload_forget(struct workload *self, uint8_t id) {
     clients_forget(clients_of(self), id);
     comparison_forget(&self->comparison, id);
-    self->complaint[id][0] = '\0';
+    self->client_error[id][0] = '\0';
 }
 
 /* ---- answers ---- */
 
-/* `words` are the status and the last line of a client that has exited, or "".  While the cluster
+/* `details` are the status and the last line of a client that has exited, or "".  While the cluster
  * starts, its complaint tells of that instead. */
-static void emit_mishap(struct workload *self, enum system_event_kind kind, uint8_t client,
-                        const char *words) {
+static void emit_client_failure(struct workload *self, enum system_event_kind kind, uint8_t client,
+                                const char *details) {
     if (!self->is_measuring)
         return;
 
-    struct ring *ring = &self->host->sim.ring;
+    struct network *ring = &self->host->sim.network;
     struct event event;
     char *line;
     system_event_make(&event, ring->now_us, kind, node_of_client(client));
-    system_event(&event)->exit_status = (uint8_t)strtoul(words, &line, 10);
-    text_copy(event.own_text, sizeof event.own_text, line + strspn(line, " "));
-    ring_emit(ring, &event);
+    system_event(&event)->exit_status = (uint8_t)strtoul(details, &line, 10);
+    text_copy(event.custom_text, sizeof event.custom_text, line + strspn(line, " "));
+    network_emit(ring, &event);
 }
 
-bool workload_take_client_line(struct workload *self, uint8_t client, const char *line) {
-    char answer[24] = "", node[24] = "";
-    (void)sscanf(line, "%*s %23s %23s", answer, node);
+bool workload_handle_client_line(struct workload *self, uint8_t client, const char *line) {
+    char result_word[24] = "", node[24] = "";
+    (void)sscanf(line, "%*s %23s %23s", result_word, node);
 
-    if (text_starts(line, "wrote ")) {
+    if (text_starts_with(line, "wrote ")) {
         /* "wrote yes [LEADER]" is an acknowledged write; LEADER is the node that took it. */
-        clients_wrote(clients_of(self), client, text_equal(answer, "yes"),
-                      query_node_named(self->host, node));
-        if (text_equal(answer, "yes"))
-            self->complaint[client][0] = '\0';
-    } else if (text_starts(line, "looked-up ")) {
-        const enum lookup_answer said = text_equal(answer, "found")     ? LOOKUP_FOUND
-                                        : text_equal(answer, "missing") ? LOOKUP_MISSING
-                                                                        : LOOKUP_UNKNOWN;
-        clients_looked_up(clients_of(self), client, said, query_node_named(self->host, node));
-    } else if (text_starts(line, "client-exits ")) {
-        emit_mishap(self, SYSTEM_EVENT_CLIENT_EXIT, client, line + strlen("client-exits "));
+        clients_complete_write(clients_of(self), client, text_equal(result_word, "yes"),
+                               query_node_named(self->host, node));
+        if (text_equal(result_word, "yes"))
+            self->client_error[client][0] = '\0';
+    } else if (text_starts_with(line, "looked-up ")) {
+        const enum lookup_result result = text_equal(result_word, "found")     ? LOOKUP_FOUND
+                                          : text_equal(result_word, "missing") ? LOOKUP_MISSING
+                                                                               : LOOKUP_UNKNOWN;
+        clients_complete_lookup(clients_of(self), client, result,
+                                query_node_named(self->host, node));
+    } else if (text_starts_with(line, "client-exits ")) {
+        emit_client_failure(self, SYSTEM_EVENT_CLIENT_EXIT, client, line + strlen("client-exits "));
     } else if (text_equal(line, "client-silent")) {
-        emit_mishap(self, SYSTEM_EVENT_CLIENT_SILENT, client, "");
-    } else if (text_starts(line, "complaint ")) {
-        text_copy(self->complaint[client], sizeof self->complaint[client],
+        emit_client_failure(self, SYSTEM_EVENT_CLIENT_SILENT, client, "");
+    } else if (text_starts_with(line, "complaint ")) {
+        text_copy(self->client_error[client], sizeof self->client_error[client],
                   line + strlen("complaint "));
     } else {
         return false;
@@ -106,37 +107,38 @@ bool workload_take_client_line(struct workload *self, uint8_t client, const char
 }
 
 /* Takes a line that a client's read has printed.  A blank one is ignored. */
-static void take_found(struct workload *self, uint8_t id, const char *printed) {
+static void handle_found(struct workload *self, uint8_t id, const char *printed) {
     char first[24] = "", second[24] = "";
     uint64_t number;
     (void)sscanf(printed, "%23s %23s", first, second);
 
     if (second[0] == '\0' && text_parse_uint(first, strlen(first), &number)) {
-        clients_found(clients_of(self), id, number);
+        clients_record_found(clients_of(self), id, number);
     } else if (first[0] != '\0') {
         struct text shown = text_local(61);
         redact_add(&shown, printed, strlen(printed));
-        host_report_mistake(self->host, id, MISTAKE_LINE,
-                            "'s client reads `%s`; expected one number a line", shown.data);
+        host_report_protocol_error(self->host, id, PROTOCOL_ERROR_LINE,
+                                   "'s client reads `%s`; expected one number a line", shown.data);
     }
 }
 
-bool workload_take_member_line(struct workload *self, uint8_t id, const char *line) {
-    if (text_starts(line, "read ")) {
+bool workload_handle_member_line(struct workload *self, uint8_t id, const char *line) {
+    if (text_starts_with(line, "read ")) {
         /* "read whole" ends a read that had no error.  Once a client has printed something that
          * is not a number (a mistake), its reads do not count. */
-        clients_read(clients_of(self), id,
-                     text_equal(line, "read whole") && self->host->node[id].mistakes == 0);
-    } else if (text_starts(line, "found ")) {
-        take_found(self, id, line + strlen("found "));
-    } else if (text_starts(line, "replica-line ")) {
-        comparison_take_line(&self->comparison, id, line + strlen("replica-line "));
-    } else if (text_starts(line, "replica-fails ")) {
+        clients_complete_read(clients_of(self), id,
+                              text_equal(line, "read whole") &&
+                                  self->host->node[id].protocol_errors == 0);
+    } else if (text_starts_with(line, "found ")) {
+        handle_found(self, id, line + strlen("found "));
+    } else if (text_starts_with(line, "replica-line ")) {
+        comparison_handle_line(&self->comparison, id, line + strlen("replica-line "));
+    } else if (text_starts_with(line, "replica-fails ")) {
         comparison_end_read(&self->comparison, id, line + strlen("replica-fails "));
     } else if (text_equal(line, "replica-done")) {
         comparison_end_read(&self->comparison, id, NULL);
     } else {
-        return workload_take_client_line(self, id, line);
+        return workload_handle_client_line(self, id, line);
     }
 
     return true;
@@ -148,21 +150,21 @@ void workload_report(struct workload *self) {
 
     if (!set_is_empty(failed)) {
         struct text log = text_local(NOTE_BYTES);
-        query_add_log_end(self->host, set_first(failed), &log);
-        ring_note(&self->host->sim.ring, NOTE_WARNING,
-                  text_temp("reading back through %s failed, or found no recent write%s",
-                            short_set(failed).data, log.data));
+        query_append_log_tail(self->host, set_first(failed), &log);
+        network_note(&self->host->sim.network, NOTE_WARNING,
+                     text_temp("reading back through %s failed, or found no recent write%s",
+                               short_set(failed).data, log.data));
     }
 
     /* The user's request lapses once no reading is wanted any more. */
-    self->read_asked &= clients->wanted_us != 0;
+    self->is_read_forced &= clients->read_requested_us != 0;
 }
 
 /* ---- writing ---- */
 
 void workload_drive_client(struct workload *self, uint8_t client, bool is_ready) {
     self->is_measuring = is_ready;
-    if (client != CLIENT_OUTSIDE && !set_has(header_client_nodes(&self->host->header), client))
+    if (client != CLIENT_EXTERNAL && !set_has(header_client_nodes(&self->host->header), client))
         return;
 
     const size_t to_write = clients_next_write(clients_of(self), client);
@@ -179,24 +181,24 @@ void workload_drive_client(struct workload *self, uint8_t client, bool is_ready)
 /* Returns when the newest acknowledged write that counts for the start was asked for, or 0.  If
  * there is an outside client, only its writes count. */
 static int64_t newest_at_start_us(const struct workload *self) {
-    const size_t number = self->clients.client[CLIENT_OUTSIDE].acknowledged;
-    if (!self->setup->has_outside_client)
+    const size_t number = self->clients.client[CLIENT_EXTERNAL].last_acknowledged;
+    if (!self->setup->has_external_client)
         return self->clients.newest_us;
-    return number != 0 ? self->clients.written[number - 1].asked_us : 0;
+    return number != 0 ? self->clients.writes[number - 1].invoked_us : 0;
 }
 
 /* Do writes succeed, if there are clients?  One that was asked for in the last 3 s shows it. */
 static bool writes_succeed(const struct workload *self, int64_t newest_us) {
     return !self->setup->has_clients ||
-           (newest_us > 0 && self->host->sim.ring.now_us - newest_us < 3 * US_PER_S);
+           (newest_us > 0 && self->host->sim.network.now_us - newest_us < 3 * US_PER_S);
 }
 
 /* Returns the first client that has failed in a way that it can name, or NODE_NONE.  Once a
  * member's client has been served, only the outside one can hold up the start. */
 static uint8_t failing_client(const struct workload *self) {
-    const bool only_outside = self->setup->has_outside_client && self->clients.newest_us != 0;
-    for (uint8_t id = only_outside ? CLIENT_OUTSIDE : 0; id < CLIENTS_MAX; id++) {
-        if (self->complaint[id][0] != '\0')
+    const bool only_external = self->setup->has_external_client && self->clients.newest_us != 0;
+    for (uint8_t id = only_external ? CLIENT_EXTERNAL : 0; id < CLIENTS_MAX; id++) {
+        if (self->client_error[id][0] != '\0')
             return id;
     }
 
@@ -213,16 +215,16 @@ bool workload_fails_to_start(const struct workload *self) {
 
 uint8_t workload_describe_start(const struct workload *self, struct text *out) {
     const uint8_t failing = failing_client(self);
-    if (self->setup->has_outside_client && self->clients.newest_us != 0) {
+    if (self->setup->has_external_client && self->clients.newest_us != 0) {
         text_add(out, "the outside client cannot write (--set outside-client=no runs without)");
         if (failing != NODE_NONE)
-            text_addf(out, "; it %s", self->complaint[CLIENT_OUTSIDE]);
+            text_addf(out, "; it %s", self->client_error[CLIENT_EXTERNAL]);
         return NODE_NONE;
     }
 
     if (failing != NODE_NONE) {
         text_addf(out, "no write succeeds (--client none runs without); %s %s",
-                  client_name(failing).data, self->complaint[failing]);
+                  client_name(failing).data, self->client_error[failing]);
         return NODE_NONE;
     }
 
@@ -250,12 +252,13 @@ static struct node_set data_members(const struct host *host) {
 
 /* Returns the leader and the running nodes whose links with it work both ways, or none if they are
  * no majority of the running voters. */
-static struct node_set majority_around(const struct host *host, uint8_t leader) {
-    const struct node_set near =
-        set_and(query_running(host), cuts_mutual(&host->sim.ring.cuts, leader));
+static struct node_set majority_side_of(const struct host *host, uint8_t leader) {
+    const struct node_set reachable =
+        set_intersect(query_running(host), cuts_mutual(&host->sim.network.cuts, leader));
     const struct node_set voters = query_running_voters(host, leader);
-    return set_is_empty(voters) || 2 * set_count(set_and(near, voters)) > set_count(voters)
-               ? near
+    return set_is_empty(voters) ||
+                   2 * set_count(set_intersect(reachable, voters)) > set_count(voters)
+               ? reachable
                : SET_EMPTY;
 }
 
@@ -266,7 +269,7 @@ static struct node_set reference_leaders(const struct host *host) {
         return leaders;
 
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
-        if (set_has(leaders, id) && set_is_empty(majority_around(host, id)))
+        if (set_has(leaders, id) && set_is_empty(majority_side_of(host, id)))
             leaders = set_without(leaders, id);
     }
 
@@ -279,18 +282,18 @@ void workload_request_comparison(struct workload *self) {
         comparison_request(comparison_of(self));
 }
 
-void workload_role_changes(struct workload *self, uint8_t id) {
-    comparison_role_changes(comparison_of(self), id);
+void workload_on_role_change(struct workload *self, uint8_t id) {
+    comparison_on_role_change(comparison_of(self), id);
 }
 
 void workload_compare(struct workload *self) {
     const struct host *host = self->host;
     const struct node_set silent =
-        set_or(query_without_role(host), query_with_role(host, ROLE_NAME_EXITED));
+        set_union(query_without_role(host), query_with_role(host, ROLE_NAME_EXITED));
     const struct node_set readable =
-        set_minus(set_and(data_members(host), query_running(host)), silent);
-    const struct node_set reads =
-        comparison_step(comparison_of(self), readable, set_and(reference_leaders(host), readable));
+        set_minus(set_intersect(data_members(host), query_running(host)), silent);
+    const struct node_set reads = comparison_step(comparison_of(self), readable,
+                                                  set_intersect(reference_leaders(host), readable));
 
     for (uint8_t id = 0; id < host->header.elect.nodes; id++) {
         if (set_has(reads, id))
@@ -300,34 +303,34 @@ void workload_compare(struct workload *self) {
 
 /* ---- reading back ---- */
 
-void workload_want_read(struct workload *self) {
-    clients_want_read(clients_of(self));
+void workload_request_read(struct workload *self) {
+    clients_request_read(clients_of(self));
 }
 
-void workload_follow_command(struct workload *self, const struct command *command) {
+void workload_handle_command(struct workload *self, const struct command *command) {
     const enum system_command_kind kind = system_command_kind(command);
-    self->read_asked |= kind == SYSTEM_COMMAND_READ;
+    self->is_read_forced |= kind == SYSTEM_COMMAND_READ;
     if (command_disturbs(command))
         comparison_end_if_complete(&self->comparison, data_members(self->host));
 
     if (kind == SYSTEM_COMMAND_READ)
-        clients_want_prompt_read(clients_of(self));
+        clients_request_prompt_read(clients_of(self));
     else
-        workload_want_read(self);
+        workload_request_read(self);
 }
 
-void workload_read_leaders_apart(struct workload *self) {
+void workload_read_leaders_separately(struct workload *self) {
     const struct node_set leaders = query_distinct_leaders(self->host);
     if (set_count(leaders) > 1) {
-        ring_note(&self->host->sim.ring, NOTE_SEPARATED,
-                  text_temp("%s are read back each on its own, and no longer reach each other",
-                            short_names(leaders).data));
-        clients_read_apart(clients_of(self), leaders);
+        network_note(&self->host->sim.network, NOTE_SEPARATED,
+                     text_temp("%s are read back each on its own, and no longer reach each other",
+                               short_names(leaders).data));
+        clients_read_separately(clients_of(self), leaders);
     }
 }
 
-struct node_set workload_leaders_apart(const struct workload *self) {
-    return self->clients.apart;
+struct node_set workload_separated_leaders(const struct workload *self) {
+    return self->clients.separated;
 }
 
 /* Returns the nodes whose clients may read back now, or none.  Reading needs a single leader
@@ -335,52 +338,56 @@ struct node_set workload_leaders_apart(const struct workload *self) {
  * it.  It waits a while for a member that is starting, which may yet turn out to be a second
  * leader. */
 static struct node_set readers(const struct workload *self) {
-    const struct ring *ring = &self->host->sim.ring;
+    const struct network *ring = &self->host->sim.network;
     const struct node_set leaders = query_distinct_leaders(self->host);
-    const struct node_set late = query_with_role(self->host, ROLE_NAME_STARTING);
-    const int64_t waited_us = ring->now_us - self->clients.wanted_us;
-    const bool needs_heal = network_needs_heal(self->network);
-    if (set_count(leaders) != 1 || (needs_heal && !self->read_asked) ||
-        (!set_is_empty(late) && waited_us < RETURN_FAILOVERS * ring->config.timers.vote_timeout_us))
+    const struct node_set starting = query_with_role(self->host, ROLE_NAME_STARTING);
+    const int64_t waited_us = ring->now_us - self->clients.read_requested_us;
+    const bool needs_heal = virtual_network_needs_heal(self->network);
+    if (set_count(leaders) != 1 || (needs_heal && !self->is_read_forced) ||
+        (!set_is_empty(starting) &&
+         waited_us < RETURN_FAILOVERS * ring->config.timers.vote_timeout_us))
         return SET_EMPTY;
 
-    const struct node_set near = majority_around(self->host, set_first(leaders));
+    const struct node_set reachable = majority_side_of(self->host, set_first(leaders));
 
     /* One of many primaries that has lost that role may refuse to be read. */
-    const struct node_set able = set_and(near, header_client_nodes(&self->host->header));
+    const struct node_set available =
+        set_intersect(reachable, header_client_nodes(&self->host->header));
     if (header_has_many_primaries(&self->host->header))
-        return set_and(able, query_leaders(self->host));
+        return set_intersect(available, query_leaders(self->host));
 
     /* With these roles, the server beside a client may have nothing to read from. */
     static const char *const idle_roles[] = { ROLE_NAME_EXITED, "stopped", "spare",
                                               "removed",        "learner", "observer" };
     struct node_set idle = query_without_role(self->host);
     for (size_t i = 0; i < COUNT_OF(idle_roles); i++)
-        idle = set_or(idle, query_with_role(self->host, idle_roles[i]));
-    return set_minus(able, idle);
+        idle = set_union(idle, query_with_role(self->host, idle_roles[i]));
+    return set_minus(available, idle);
 }
 
 struct node_set workload_next_reads(struct workload *self) {
     return clients_next_reads(clients_of(self), readers(self), query_leaders(self->host));
 }
 
-void workload_describe_reading(const struct workload *self, struct text *out) {
+void workload_describe_read_delay(const struct workload *self, struct text *out) {
     const struct clients *clients = &self->clients;
-    if (!set_is_empty(clients->reading.readers)) {
-        const struct node_set open = set_minus(clients->reading.readers, clients->reading.fresh);
-        text_addf(out, "no `read` through %s has found the latest writes", short_names(open).data);
-        if (!set_is_empty(open))
-            query_add_log_end(self->host, set_first(open), out);
+    if (!set_is_empty(clients->read_round.readers)) {
+        const struct node_set pending =
+            set_minus(clients->read_round.readers, clients->read_round.fresh);
+        text_addf(out, "no `read` through %s has found the latest writes",
+                  short_names(pending).data);
+        if (!set_is_empty(pending))
+            query_append_log_tail(self->host, set_first(pending), out);
         return;
     }
 
-    if (query_add_lack_of_leader(self->host, out))
+    if (query_describe_leader_problem(self->host, out))
         return;
 
     if (!writes_succeed(self, clients->newest_us))
         text_add(out, "no write succeeds");
-    else if (!query_add_phrase("", query_with_role(self->host, ROLE_NAME_STARTING),
-                               "still `starting`", out))
+    else if (!query_describe_nodes("", query_with_role(self->host, ROLE_NAME_STARTING),
+                                   "still `starting`", out))
         text_add(out, set_is_empty(readers(self)) ? "the leader reaches no majority"
                                                   : "they are about to begin");
 }

@@ -21,23 +21,23 @@ _Static_assert(2 * STYLE_COUNT <= 64, "a set of looks fits into 64 bits");
 /* Appends the sequence that selects the cell's attributes and colours (SGR). */
 static void add_sgr(struct text *out, const struct cell *cell, enum theme theme) {
     const enum depth depth = theme_may_use_colours() ? DEPTH_256 : DEPTH_MONO;
-    const struct theme_look look = theme_look(theme, depth, (enum style)cell->style);
+    const struct theme_attrs attrs = theme_attrs(theme, depth, (enum style)cell->style);
 
     /* SGR 0 resets everything; 38;5 and 48;5 select the text's and the background's colour. */
     text_add(out, "\033[0");
-    if (look.attributes & THEME_BOLD)
+    if (attrs.attributes & THEME_BOLD)
         text_add(out, ";1");
-    if (look.attributes & THEME_DIM)
+    if (attrs.attributes & THEME_DIM)
         text_add(out, ";2");
-    if (look.attributes & THEME_UNDERLINE)
+    if (attrs.attributes & THEME_UNDERLINE)
         text_add(out, ";4");
     /* A cell's own reverse video cancels that of its style. */
-    if (((look.attributes & THEME_REVERSE) != 0) != cell->reverse)
+    if (((attrs.attributes & THEME_REVERSE) != 0) != cell->reverse)
         text_add(out, ";7");
-    if (look.fg != THEME_DEFAULT)
-        text_addf(out, ";38;5;%d", look.fg);
-    if (look.bg != THEME_DEFAULT)
-        text_addf(out, ";48;5;%d", look.bg);
+    if (attrs.fg != THEME_DEFAULT)
+        text_addf(out, ";38;5;%d", attrs.fg);
+    if (attrs.bg != THEME_DEFAULT)
+        text_addf(out, ";48;5;%d", attrs.bg);
 
     text_add_char(out, 'm');
 }
@@ -52,7 +52,7 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out) {
             used--;
 
         for (int col = 0; col < used; col++) {
-            if (col == 0 || cell_look(&line[col]) != cell_look(&line[col - 1]))
+            if (col == 0 || cell_style_key(&line[col]) != cell_style_key(&line[col - 1]))
                 add_sgr(&text, &line[col], theme);
             cell_add_text(&line[col], &text);
         }
@@ -70,26 +70,26 @@ static bool differs(const struct cell *a, const struct cell *b) {
 /* Appends the changed cells of one row that have this look (style and reverse video).  A short
  * gap between them is rewritten, and a longer one skipped.  The terminal may disagree about the
  * width of foreign text, so what follows that is placed by its absolute position. */
-static void update_row(const struct cast *self, const struct cell *line, int row, int look,
-                       struct text *out) {
+static void update_row(const struct asciicast *self, const struct cell *line, int row,
+                       int style_key, struct text *out) {
     int cursor = -1; /* its column in this row, if known */
     for (int col = 0; col < self->cols; col++) {
         const struct cell *cell = &line[col];
-        if (cell_look(cell) != look || !differs(cell, &self->cell[row][col]))
+        if (cell_style_key(cell) != style_key || !differs(cell, &self->cell[row][col]))
             continue;
         /* A wide character is written with its left half. */
         if (cell->rune == RUNE_RIGHT_HALF)
             continue;
 
         /* After foreign text the cursor is trusted only if more foreign text follows directly. */
-        const bool after_foreign = cursor > 0 && cell_is_foreign(&line[cursor - 1]);
-        if (after_foreign && (cursor < col || !cell_is_foreign(cell)))
+        const bool after_uncertain = cursor > 0 && cell_has_uncertain_width(&line[cursor - 1]);
+        if (after_uncertain && (cursor < col || !cell_has_uncertain_width(cell)))
             cursor = -1;
         /* A gap can be rewritten only if all its cells have this look and are not foreign: then
          * `end` reaches `col`.  H moves the cursor to a position, and C to the right. */
         int end = cursor;
-        while (end >= 0 && end < col && cell_look(&line[end]) == look &&
-               !cell_is_foreign(&line[end]))
+        while (end >= 0 && end < col && cell_style_key(&line[end]) == style_key &&
+               !cell_has_uncertain_width(&line[end]))
             end++;
 
         if (cursor < 0) {
@@ -110,7 +110,7 @@ static void update_row(const struct cast *self, const struct cell *line, int row
 
 /* Appends the sequence that clears the screen, and makes the remembered frame a blank one with
  * the size of `cells` and this theme. */
-static void clear_screen(struct cast *self, const struct cells *cells, enum theme theme,
+static void clear_screen(struct asciicast *self, const struct cells *cells, enum theme theme,
                          struct text *out) {
     self->rows = cells->rows;
     self->cols = cells->cols;
@@ -126,7 +126,7 @@ static void clear_screen(struct cast *self, const struct cells *cells, enum them
 }
 
 /* Appends what turns the last frame into `cells`, which has the same size. */
-static void update_screen(struct cast *self, const struct cells *cells, struct text *out) {
+static void update_screen(struct asciicast *self, const struct cells *cells, struct text *out) {
     const int rows = self->rows, cols = self->cols;
     const size_t row_bytes = (size_t)cols * sizeof(struct cell);
     uint64_t changed[CELLS_ROWS_MAX] = { 0 }; /* the looks that have changes, by row */
@@ -137,22 +137,22 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
         for (int col = 0; col < cols; col++) {
             const struct cell *cell = &cells->cell[row][col];
             if (differs(cell, &self->cell[row][col]))
-                changed[row] |= 1ull << cell_look(cell);
+                changed[row] |= 1ull << cell_style_key(cell);
         }
     }
 
     /* Look by look, because changing the colours takes more bytes than moving the cursor. */
-    for (int look = 0; look < 2 * STYLE_COUNT; look++) {
-        const struct cell sample = { .style = (uint8_t)(look / 2), .reverse = look % 2 };
+    for (int style_key = 0; style_key < 2 * STYLE_COUNT; style_key++) {
+        const struct cell sample = { .style = (uint8_t)(style_key / 2), .reverse = style_key % 2 };
         const size_t before = out->length;
 
         for (int row = 0; row < rows; row++) {
-            if ((changed[row] >> look & 1) == 0)
+            if ((changed[row] >> style_key & 1) == 0)
                 continue;
             /* The look is selected once, before its first changed row. */
             if (out->length == before)
                 add_sgr(out, &sample, self->theme);
-            update_row(self, cells->cell[row], row, look, out);
+            update_row(self, cells->cell[row], row, style_key, out);
         }
     }
 
@@ -164,7 +164,7 @@ static void update_screen(struct cast *self, const struct cells *cells, struct t
 
 /* Writes one event of an asciicast: `kind` is 'o' for output, 'r' for a size, or 'm' for a marker.
  */
-static void write_event(const struct cast *self, int64_t now_us, char kind, const char *data) {
+static void write_event(const struct asciicast *self, int64_t now_us, char kind, const char *data) {
     const long long us = now_us - self->start_us;
     /* A JSON array: seconds since the first frame, the kind, and the data as a quoted string. */
     fprintf(self->file, "[%lld.%06lld, \"%c\", ", us / US_PER_S, us % US_PER_S, kind);
@@ -172,9 +172,9 @@ static void write_event(const struct cast *self, int64_t now_us, char kind, cons
     fputs("]\n", self->file);
 }
 
-void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
+void ansi_cast_frame(struct asciicast *self, const struct cells *cells, enum theme theme,
                      int64_t now_us) {
-    struct text text = text_in(self->output, sizeof self->output);
+    struct text text = text_init(self->output, sizeof self->output);
     const bool resized = self->rows != cells->rows || self->cols != cells->cols;
 
     /* `rows` is 0 until the first frame, which therefore also counts as resized. */
@@ -196,10 +196,10 @@ void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme th
     if (text.length > 0)
         write_event(self, now_us, 'o', text.data);
     fflush(self->file);
-    output_note(self->file);
+    output_record_error(self->file);
 }
 
-void ansi_cast_marker(const struct cast *self, const char *label, int64_t now_us) {
+void ansi_cast_marker(const struct asciicast *self, const char *label, int64_t now_us) {
     if (self->rows > 0)
         write_event(self, now_us, 'm', label);
 }

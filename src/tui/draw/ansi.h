@@ -14,7 +14,7 @@ void ansi_write(const struct cells *cells, enum theme theme, FILE *out);
 /* ---- recordings: asciicast version 2, https://docs.asciinema.org/manual/asciicast/v2/ ---- */
 
 /* It is too large for the stack.  To begin, zero it and set `file`, which is borrowed. */
-struct cast {
+struct asciicast {
     FILE *file;
     int64_t start_us; /* real time of the first frame */
 
@@ -27,7 +27,7 @@ struct cast {
 };
 
 /* Records what has changed.  `now_us` never decreases. */
-void ansi_cast_frame(struct cast *self, const struct cells *cells, enum theme theme,
+void ansi_cast_frame(struct asciicast *self, const struct cells *cells, enum theme theme,
                      int64_t now_us);
 /* Records a marker with this label.  Does nothing before the first frame. */
-void ansi_cast_marker(const struct cast *self, const char *label, int64_t now_us);
+void ansi_cast_marker(const struct asciicast *self, const char *label, int64_t now_us);

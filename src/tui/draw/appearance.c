@@ -9,24 +9,24 @@
 #include "core/trace/state.h"
 #include "tui/draw/style.h"
 
-const struct look look_of_status[STATUS_COUNT] = {
+const struct appearance appearance_of_status[STATUS_COUNT] = {
     [STATUS_DOWN] = { STYLE_DOWN, "✖", U'·' },
     [STATUS_PAUSED] = { STYLE_PAUSED, "‖", U'‖' },
     [STATUS_LEADER] = { STYLE_LEADER, "★", U'█' },
-    [STATUS_LAPSED] = { STYLE_WARN, "☆", U'░' },
+    [STATUS_LEASE_EXPIRED] = { STYLE_WARN, "☆", U'░' },
     [STATUS_CANDIDATE] = { STYLE_CANDIDATE, "◆", U'┃' },
     [STATUS_PRE_CANDIDATE] = { STYLE_PRE_CANDIDATE, "◇", U'│' },
     [STATUS_FOLLOWER] = { STYLE_FOLLOWER, "●", U'│' },
 };
 
-const struct look look_of_message[MESSAGE_COUNT] = {
+const struct appearance appearance_of_message[MESSAGE_COUNT] = {
     [MESSAGE_PRE_VOTE] = { STYLE_PRE_VOTE, "◇", U'╌' },
     [MESSAGE_HEARTBEAT] = { STYLE_HEARTBEAT, "◉", U'─' },
     [MESSAGE_RESIGNATION] = { STYLE_FOLLOWER, "○", U'─' },
     [MESSAGE_ACKNOWLEDGEMENT] = { STYLE_DIM, "·", U'·' },
 };
 
-struct glyph look_of_event(const struct event *event) {
+struct glyph appearance_of_event(const struct event *event) {
     static const struct glyph glyphs[EVENT_COUNT] = {
         [EVENT_STOP] = { STYLE_BAD, "✖", 9, "down" },
         [EVENT_START] = { STYLE_GOOD, "●", 9, "starts" },

@@ -6,7 +6,7 @@
 #include "core/base/text.h"
 #include "tui/draw/style.h"
 
-bool cell_is_foreign(const struct cell *cell) {
+bool cell_has_uncertain_width(const struct cell *cell) {
     /* The combining marks begin at U+0300.  U+2000 to U+27FF has punctuation, arrows, box
      * characters and shapes. */
     const bool latin = cell->rune >= ' ' && cell->rune < 0x300;
@@ -17,9 +17,9 @@ bool cell_is_foreign(const struct cell *cell) {
 void cell_add_text(const struct cell *cell, struct text *out) {
     if (cell->rune == RUNE_RIGHT_HALF)
         return;
-    text_add_code(out, cell->rune);
+    text_add_codepoint(out, cell->rune);
     for (int i = 0; i < CELL_MARKS_MAX && cell->mark[i] != 0; i++)
-        text_add_code(out, cell->mark[i]);
+        text_add_codepoint(out, cell->mark[i]);
 }
 
 /* ---- the grid ---- */
@@ -34,10 +34,10 @@ void cells_clear(struct cells *self, int rows, int cols) {
     for (int row = 0; row < self->rows; row++) {
         if (row > 0)
             memcpy(self->cell[row], self->cell[0], count * sizeof(struct cell));
-        memset(self->under[row], 0, count * sizeof(struct click));
+        memset(self->click_at[row], 0, count * sizeof(struct click));
     }
 
-    cells_end(self);
+    cells_end_clickable(self);
 }
 
 /* Returns whether a position, relative to `clip`, lies both inside that and on the grid. */
@@ -67,7 +67,7 @@ static inline struct cell *put(struct cells *self, struct rect clip, int row, in
         cell[1].rune = ' ';
 
     *cell = (struct cell){ rune, .style = (uint8_t)style };
-    self->under[row][col] = self->click;
+    self->click_at[row][col] = self->click;
     return cell;
 }
 
@@ -75,7 +75,7 @@ void cells_put(struct cells *self, struct rect clip, int row, int col, uint32_t 
                enum style style) {
     /* ASCII and the box and symbol characters are known to be visible, which saves the test. */
     const bool common = (rune >= ' ' && rune <= '~') || (rune >= 0x2500 && rune < 0x2800);
-    put(self, clip, row, col, common || !text_is_hidden(rune) ? rune : '?', style);
+    put(self, clip, row, col, common || !text_is_unprintable(rune) ? rune : '?', style);
 }
 
 /* Adds a combining mark to the character in `base`.  It is dropped if `base` is NULL, if it
@@ -100,15 +100,15 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
         }
 
         /* `base` is the cell that a following combining mark (of width 0) belongs to. */
-        struct text visible = text_local(VISIBLE_BYTES);
-        text += text_add_visible(&visible, text);
+        struct text visible = text_local(ESCAPED_CHAR_BYTES);
+        text += text_add_escaped_char(&visible, text);
         if (visible.data[0] == '\\') { /* an escape stands for it */
             for (const char *at = visible.data; *at != '\0'; at++)
                 base = put(self, clip, row, col++, (uint32_t)*at, style);
             continue;
         }
 
-        const uint32_t rune = text_code(visible.data, visible.length);
+        const uint32_t rune = text_decode_char(visible.data, visible.length);
         const int width = text_columns(visible.data);
         if (width == 0) {
             add_mark(base, rune);
@@ -131,7 +131,8 @@ int cells_text(struct cells *self, struct rect clip, int row, int col, enum styl
     return col - first;
 }
 
-void cells_mark(struct cells *self, struct rect clip, int row, int col, int cols, bool reverse) {
+void cells_set_reverse(struct cells *self, struct rect clip, int row, int col, int cols,
+                       bool reverse) {
     for (int at = col; at < col + cols; at++) {
         if (is_inside(self, clip, row, at))
             self->cell[clip.row + row][clip.col + at].reverse = reverse;
@@ -143,7 +144,7 @@ uint32_t cells_at(const struct cells *self, struct rect clip, int row, int col) 
 }
 
 int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
-    struct text text = text_in(out, (size_t)bytes);
+    struct text text = text_init(out, (size_t)bytes);
     for (int col = 0; row >= 0 && row < self->rows && col < self->cols; col++)
         cell_add_text(&self->cell[row][col], &text);
     while (text.length > 0 && out[text.length - 1] == ' ')
@@ -151,16 +152,17 @@ int cells_row_text(const struct cells *self, int row, char *out, int bytes) {
     return (int)text.length;
 }
 
-void cells_rect_click(struct cells *self, struct rect rect, enum click_on what, uint32_t number) {
+void cells_rect_click(struct cells *self, struct rect rect, enum click_target target,
+                      uint32_t number) {
     for (int row = 0; row < rect.rows; row++) {
         for (int col = 0; col < rect.cols; col++) {
             if (is_inside(self, rect, row, col))
-                self->under[rect.row + row][rect.col + col] = (struct click){ what, number };
+                self->click_at[rect.row + row][rect.col + col] = (struct click){ target, number };
         }
     }
 }
 
 struct click cells_click(const struct cells *self, int row, int col) {
     const bool inside = row >= 0 && col >= 0 && row < self->rows && col < self->cols;
-    return inside ? self->under[row][col] : (struct click){ CLICK_NOTHING, 0 };
+    return inside ? self->click_at[row][col] : (struct click){ CLICK_NOTHING, 0 };
 }

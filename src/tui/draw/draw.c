@@ -82,8 +82,8 @@ void draw_text_right(struct cells *cells, struct rect clip, int row, int end, en
     cells_text(cells, clip, row, end - text_columns(text), style, text);
 }
 
-void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
-                   enum style style, const char *text) {
+void draw_text_truncated(struct cells *cells, struct rect clip, int row, int col, int cols,
+                         enum style style, const char *text) {
     const int space = clip.cols - col < cols ? clip.cols - col : cols;
     if (space <= 0)
         return;
@@ -116,7 +116,7 @@ int draw_wrap(const char *text, int cols, const char **rest) {
 
         /* A character that is wider than a whole line gets a line anyway. */
         if (end == 0)
-            end = (size_t)clamp((int)text_character(text, SIZE_MAX), 1, 4);
+            end = (size_t)clamp((int)text_char_length(text, SIZE_MAX), 1, 4);
     }
 
     *rest = text + end + strspn(text + end, " ");
@@ -134,10 +134,11 @@ int draw_lines(struct cells *cells, struct rect rect, int row, enum style style,
     const int cols = rect.cols > 2 ? rect.cols - 2 : 1;
     for (const char *rest; *text != '\0' && row < rect.rows; row++, text = rest) {
         char buffer[CELLS_ROW_BYTES];
-        struct text line = text_in(buffer, sizeof buffer);
+        struct text line = text_init(buffer, sizeof buffer);
         text_add_n(&line, text, (size_t)draw_wrap(text, cols, &rest));
         /* The last row gets all the remaining text, so that it is cut with an ellipsis. */
-        draw_text_cut(cells, rect, row, 1, cols, style, row + 1 < rect.rows ? line.data : text);
+        draw_text_truncated(cells, rect, row, 1, cols, style,
+                            row + 1 < rect.rows ? line.data : text);
     }
 
     return row;
@@ -147,6 +148,7 @@ void pen_write(struct pen *self, enum style style, const char *piece, int gap) {
     if (self->col + text_columns(piece) > self->rect.cols)
         pen_break(self);
     if (self->cells != NULL)
-        draw_text_cut(self->cells, self->rect, self->row, self->col, self->rect.cols, style, piece);
+        draw_text_truncated(self->cells, self->rect, self->row, self->col, self->rect.cols, style,
+                            piece);
     self->col += text_columns(piece) + gap;
 }

@@ -23,8 +23,8 @@ void draw_bar(struct cells *cells, struct rect clip, int row, int col, int cols,
 void draw_text_right(struct cells *cells, struct rect clip, int row, int end, enum style style,
                      const char *text);
 /* A text of at most `cols` columns; a longer one ends with an ellipsis. */
-void draw_text_cut(struct cells *cells, struct rect clip, int row, int col, int cols,
-                   enum style style, const char *text);
+void draw_text_truncated(struct cells *cells, struct rect clip, int row, int col, int cols,
+                         enum style style, const char *text);
 /* Wraps at a blank if there is one.  Returns the bytes of the first line; *rest is the next. */
 int draw_wrap(const char *text, int cols, const char **rest);
 /* The rows that a wrapped text takes; at least 1. */

@@ -5,8 +5,8 @@
 
 void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct layout *out) {
     *out = (struct layout){ .rows_needed = nodes + 3 };
-    out->too_small = rows < out->rows_needed || cols < LAYOUT_COLS_MIN;
-    if (out->too_small)
+    out->is_too_small = rows < out->rows_needed || cols < LAYOUT_COLS_MIN;
+    if (out->is_too_small)
         return;
 
     /* The rows from `top` up to `bottom` are still free.  The thresholds are a matter of looks: the
@@ -25,5 +25,5 @@ void layout_compute(int rows, int cols, uint8_t nodes, int lesson_rows, struct l
     out->lesson = (struct rect){ bottom - lesson, 0, lesson, cols };
     out->body = (struct rect){ top, 0, bottom - lesson - top, cols };
     /* Pages draw frames round their parts only on a large screen. */
-    out->boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;
+    out->is_boxed = cols >= LAYOUT_BOXED_COLS && rows >= 30;
 }

@@ -28,18 +28,18 @@ enum {
     SLIM_GAP_MIN = 3,
     SLIM_TALL_GAP = 6, /* with so much left for the story, its panels get their full height */
 
-    SHORT_STORY_COLS = 25,
-    STORY_COLS = 42, /* for whole sentences */
-    STORY_ROWS_MIN = 3,
-    STORY_ROWS = 6, /* for a whole failover */
-    STORY_ROWS_MAX = 10,
+    SHORT_INCIDENT_COLS = 25,
+    INCIDENT_COLS = 42, /* for whole sentences */
+    INCIDENT_ROWS_MIN = 3,
+    INCIDENT_ROWS = 6, /* for a whole failover */
+    INCIDENT_ROWS_MAX = 10,
     EVENTS_COLS = 60, /* a middle of this size also shows the latest events */
     EVENTS_ROWS = 22,
 };
 
 /* ---- panels ---- */
 
-struct stage_shape {
+struct ring_layout_shape {
     bool wide; /* three panels in the top row, not one */
     bool slim;
     int side;    /* panels on the right, and as many on the left */
@@ -52,14 +52,15 @@ struct stage_shape {
 /* Widens the panels of a narrow ring of up to five nodes, and gives them a third line if the stage
  * can hold that.  The top and bottom panels stand between the columns of the side panels, so they
  * need no gap.  Returns whether the panels got the line. */
-static bool make_space_for_quotes(uint8_t nodes, int cols, int rows, struct stage_shape *shape) {
+static bool make_space_for_quotes(uint8_t nodes, int cols, int rows,
+                                  struct ring_layout_shape *shape) {
     const int gaps = rows - shape->tiers * QUOTE_PANEL_ROWS;
-    const bool has_texts = cols - 2 * QUOTE_PANEL_COLS - 2 >= SHORT_STORY_COLS;
+    const bool has_texts = cols - 2 * QUOTE_PANEL_COLS - 2 >= SHORT_INCIDENT_COLS;
     if (nodes >= WIDE_NODES || shape->cols >= TALL_PANEL_COLS || !has_texts)
         return false;
 
     shape->cols = shape->cols > QUOTE_PANEL_COLS ? shape->cols : QUOTE_PANEL_COLS;
-    if (gaps < (shape->tiers == 2 ? HEADLINE_LINES + 1 + STORY_ROWS_MIN : LINK_ROWS_MIN))
+    if (gaps < (shape->tiers == 2 ? HEADLINE_LINES + 1 + INCIDENT_ROWS_MIN : LINK_ROWS_MIN))
         return false;
 
     shape->rows = QUOTE_PANEL_ROWS;
@@ -72,8 +73,8 @@ static bool make_space_for_quotes(uint8_t nodes, int cols, int rows, struct stag
  * enough gap between the tiers.  A panel takes 25 % of the width if the shape is `wide`, and
  * else 31 %, rounded to an even number of columns.  Returns false if the panels do not fit. */
 static bool shape_fits(uint8_t nodes, int full_rows, int cols, int rows, bool wide,
-                       struct stage_shape *out) {
-    *out = (struct stage_shape){
+                       struct ring_layout_shape *out) {
+    *out = (struct ring_layout_shape){
         .wide = wide,
         .slim = !wide && cols < 2 * (PANEL_COLS_MIN + LINK_COLS_MIN),
         .bottom = nodes % 2 == 0,
@@ -113,7 +114,7 @@ static bool is_in(struct rect rect, int row, int col) {
            col < rect.col + rect.cols;
 }
 
-bool stage_is_panel(const struct stage *self, int row, int col) {
+bool ring_layout_is_panel(const struct ring_layout *self, int row, int col) {
     for (int i = 0; i < self->nodes; i++) {
         if (is_in(self->panel[i], row, col))
             return true;
@@ -125,7 +126,7 @@ bool stage_is_panel(const struct stage *self, int row, int col) {
 
 /* Walks clockwise round the rectangle `ring`, from within the first panel.  Stores the cells
  * that no panel covers in out->path, and where each link begins in out->first. */
-static void place_path(struct rect ring, struct stage *out) {
+static void place_path(struct rect ring, struct ring_layout *out) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
     int row = ring.row, col = ring.col + ring.cols / 2, edge = EDGE_TOP, count = 0;
     out->first[0] = 0;
@@ -133,13 +134,13 @@ static void place_path(struct rect ring, struct stage *out) {
     for (int place = 0; place < out->nodes; row += down[edge], col += right[edge]) {
         /* The edges are numbered clockwise from EDGE_TOP, 0.  Turn where the next step would
          * leave the rectangle. */
-        const bool corner = !is_in(ring, row + down[edge], col + right[edge]);
-        if (corner)
+        const bool is_corner = !is_in(ring, row + down[edge], col + right[edge]);
+        if (is_corner)
             edge = (edge + 1) % 4;
-        ENSURE(count < STAGE_PATH_MAX);
+        ENSURE(count < RING_LAYOUT_PATH_MAX);
         /* The first covered cell after some visible ones ends a link. */
-        if (!stage_is_panel(out, row, col))
-            out->path[count++] = (struct stage_cell){ row, col, edge, corner };
+        if (!ring_layout_is_panel(out, row, col))
+            out->path[count++] = (struct ring_layout_cell){ row, col, edge, is_corner };
         else if (count > out->first[place])
             out->first[++place] = count;
     }
@@ -154,25 +155,26 @@ static struct rect centred(struct rect in, int row, int rows, int cols) {
 
 /* Places the headline, an empty row and the story in the middle of the ring, and below them the
  * latest events if there is much space. */
-static void place_block(struct rect middle, struct stage *out) {
-    /* `story` and `headline` are heights in rows, and `block` is both with the empty row.  The
+static void place_block(struct rect middle, struct ring_layout *out) {
+    /* `incident` and `headline` are heights in rows, and `block` is both with the empty row.  The
      * story is left out if it has too few rows, and the headline shrinks to one. */
     const int space = middle.rows - HEADLINE_LINES - 1;
-    const int story = space < STORY_ROWS_MIN ? 0 : clamp(space, 0, STORY_ROWS_MAX);
-    const int cols = middle.cols >= STORY_COLS ? STORY_COLS : SHORT_STORY_COLS;
+    const int incident = space < INCIDENT_ROWS_MIN ? 0 : clamp(space, 0, INCIDENT_ROWS_MAX);
+    const int cols = middle.cols >= INCIDENT_COLS ? INCIDENT_COLS : SHORT_INCIDENT_COLS;
     const bool events = middle.cols >= EVENTS_COLS && middle.rows >= EVENTS_ROWS;
     const int headline = middle.rows < HEADLINE_LINES ? 1 : HEADLINE_LINES;
-    const int block = headline + (story > 0 ? 1 + story : 0);
+    const int block = headline + (incident > 0 ? 1 + incident : 0);
     const int top = events ? 0 : (middle.rows - block) / 2;
     out->headline = centred(middle, top, headline, middle.cols);
-    if (story > 0)
-        out->story = centred(middle, top + headline + 1, story, cols);
+    if (incident > 0)
+        out->incident = centred(middle, top + headline + 1, incident, cols);
     if (events)
         out->events = centred(middle, block + 1, middle.rows - block - 1, middle.cols);
 }
 
 /* If the middle is too narrow, the texts go into the gaps below the first and the second tier. */
-static void place_in_gaps(const struct stage_shape *shape, int cols, struct stage *out) {
+static void place_in_gaps(const struct ring_layout_shape *shape, int cols,
+                          struct ring_layout *out) {
     /* The texts keep five or six columns away from the ring's sides. */
     struct rect gap = { out->panel[0].row + shape->rows, out->inset + 5, shape->gap,
                         cols - 2 * out->inset - (shape->slim ? 10 : 11) };
@@ -187,18 +189,20 @@ static void place_in_gaps(const struct stage_shape *shape, int cols, struct stag
         out->headline = centred(gap, (gap.rows - HEADLINE_LINES) / 2, HEADLINE_LINES, gap.cols);
         gap.row += shape->rows + gap.rows;
         if (shape->tiers >= 3)
-            out->story = centred(gap, 1, clamp(gap.rows - 2, 0, STORY_ROWS_MAX), SHORT_STORY_COLS);
+            out->incident =
+                centred(gap, 1, clamp(gap.rows - 2, 0, INCIDENT_ROWS_MAX), SHORT_INCIDENT_COLS);
     }
 }
 
-void stage_compute(uint8_t nodes, int panel_lines, int cols, int rows, struct stage *out) {
+void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
+                         struct ring_layout *out) {
     const int full_rows = panel_lines + 2; /* with its frame */
-    struct stage_shape shape;
+    struct ring_layout_shape shape;
     REQUIRE(nodes >= NODES_MIN && nodes <= NODES_MAX);
 
     out->nodes = nodes;
     out->headline = (struct rect){ 0 };
-    out->story = (struct rect){ 0 };
+    out->incident = (struct rect){ 0 };
     out->events = (struct rect){ 0 };
     out->fits = (nodes >= WIDE_NODES && shape_fits(nodes, full_rows, cols, rows, true, &shape)) ||
                 shape_fits(nodes, full_rows, cols, rows, false, &shape);
@@ -237,11 +241,11 @@ void stage_compute(uint8_t nodes, int panel_lines, int cols, int rows, struct st
 
     /* A story that is short of rows gets the margins above and below. */
     const int missing =
-        middle.rows > 0 ? clamp(HEADLINE_LINES + 1 + STORY_ROWS - middle.rows, 0, 2) : 0;
+        middle.rows > 0 ? clamp(HEADLINE_LINES + 1 + INCIDENT_ROWS - middle.rows, 0, 2) : 0;
     middle.row -= missing > 0;
     middle.rows += missing;
 
-    if (middle.cols >= SHORT_STORY_COLS && middle.rows > 0)
+    if (middle.cols >= SHORT_INCIDENT_COLS && middle.rows > 0)
         place_block(middle, out);
     else
         place_in_gaps(&shape, cols, out);
@@ -249,11 +253,12 @@ void stage_compute(uint8_t nodes, int panel_lines, int cols, int rows, struct st
 
 /* ---- routes ---- */
 
-void stage_along(const struct stage *self, int from, int to, enum stage_direction direction,
-                 unsigned cut_links, struct stage_route *out) {
+void ring_layout_route_along(const struct ring_layout *self, int from, int to,
+                             enum ring_layout_direction direction, unsigned cut_links,
+                             struct ring_layout_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 
-    const bool clockwise = direction == STAGE_CLOCKWISE;
+    const bool clockwise = direction == RING_LAYOUT_CLOCKWISE;
     out->count = 0;
     out->links = 0;
     out->first_cut = -1;
@@ -279,26 +284,27 @@ void stage_along(const struct stage *self, int from, int to, enum stage_directio
 enum { ANCHORS = 8 };
 
 /* Where a line may leave a panel: three places above it, three below, then left and right. */
-static struct stage_cell anchor(struct rect panel, int i) {
+static struct ring_layout_cell anchor(struct rect panel, int i) {
     const int fifth = panel.cols / 5, middle = (panel.rows - 1) / 2, below = panel.rows;
     const int left = fifth, centre = panel.cols / 2, right = panel.cols - 1 - fifth;
     const int rows[ANCHORS] = { -1, -1, -1, below, below, below, middle, middle };
     const int cols[ANCHORS] = { left, centre, right, left, centre, right, -1, panel.cols };
-    return (struct stage_cell){ .row = panel.row + rows[i], .col = panel.col + cols[i] };
+    return (struct ring_layout_cell){ .row = panel.row + rows[i], .col = panel.col + cols[i] };
 }
 
 /* Stores the cells of a straight line from a to b, one for each step of a steady motion.  A row
  * is twice as high as a column is wide, so it counts as two steps. */
-static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_route *out) {
+static void trace_line(struct ring_layout_cell a, struct ring_layout_cell b,
+                       struct ring_layout_route *out) {
     const int rows = b.row - a.row, cols = b.col - a.col;
     const int steps = abs(cols) > 2 * abs(rows) ? abs(cols) : 2 * abs(rows);
     /* Adding half of the divisor, away from zero, rounds to the nearest cell. */
-    const int whole = steps > 0 ? steps : 1, half = whole / 2;
+    const int divisor = steps > 0 ? steps : 1, half = divisor / 2;
 
     for (out->count = 0; out->count <= steps; out->count++) {
-        out->cell[out->count] = (struct stage_cell){
-            .row = a.row + (rows * out->count + (rows < 0 ? -half : half)) / whole,
-            .col = a.col + (cols * out->count + (cols < 0 ? -half : half)) / whole,
+        out->cell[out->count] = (struct ring_layout_cell){
+            .row = a.row + (rows * out->count + (rows < 0 ? -half : half)) / divisor,
+            .col = a.col + (cols * out->count + (cols < 0 ? -half : half)) / divisor,
             .edge = EDGE_NONE,
         };
     }
@@ -306,7 +312,7 @@ static void trace_line(struct stage_cell a, struct stage_cell b, struct stage_ro
 
 /* Returns how bad a line between two panels looks: its length, plus a penalty for each cell that
  * is behind a text, on the ring's sides, or hidden by a panel or the stage's edge. */
-static int cost_of(const struct stage *self, const struct stage_route *line) {
+static int cost_of(const struct ring_layout *self, const struct ring_layout_route *line) {
     enum { BEHIND_TEXT = 4, ON_RING = 20, HIDDEN = 1000 };
     /* `all` encloses the panels: panel 1 touches the right edge, and panel nodes / 2 is in the
      * last tier.  With two nodes, panel 1 is centred, and `all` ends at its right side. */
@@ -320,15 +326,15 @@ static int cost_of(const struct stage *self, const struct stage_route *line) {
     const struct rect headline = { self->headline.row,
                                    self->headline.col + (self->headline.cols - 22) / 2,
                                    self->headline.rows, 22 };
-    const struct rect story = { self->story.row, self->story.col, clamp(self->story.rows, 0, 5),
-                                23 };
+    const struct rect incident = { self->incident.row, self->incident.col,
+                                   clamp(self->incident.rows, 0, 5), 23 };
     int cost = line->count;
 
     for (int i = 0; i < line->count; i++) {
         const int row = line->cell[i].row, col = line->cell[i].col;
-        if (!is_in(all, row, col) || stage_is_panel(self, row, col))
+        if (!is_in(all, row, col) || ring_layout_is_panel(self, row, col))
             cost += HIDDEN;
-        else if (is_in(headline, row, col) || is_in(story, row, col))
+        else if (is_in(headline, row, col) || is_in(incident, row, col))
             cost += BEHIND_TEXT;
         else if (col == self->inset || col == all.cols - 1 - self->inset)
             cost += ON_RING;
@@ -337,22 +343,23 @@ static int cost_of(const struct stage *self, const struct stage_route *line) {
     return cost;
 }
 
-void stage_across(const struct stage *self, int from, int to, struct stage_route *out) {
+void ring_layout_route_direct(const struct ring_layout *self, int from, int to,
+                              struct ring_layout_route *out) {
     REQUIRE(from != to && from < self->nodes && to < self->nodes);
 
     const bool forward = from < to; /* both directions take the same line */
-    struct stage_cell best[2] = { 0 };
-    int least = INT32_MAX;
+    struct ring_layout_cell best[2] = { 0 };
+    int best_cost = INT32_MAX;
 
     for (int i = 0; i < ANCHORS * ANCHORS; i++) {
-        const struct stage_cell a = anchor(self->panel[forward ? from : to], i / ANCHORS);
-        const struct stage_cell b = anchor(self->panel[forward ? to : from], i % ANCHORS);
+        const struct ring_layout_cell a = anchor(self->panel[forward ? from : to], i / ANCHORS);
+        const struct ring_layout_cell b = anchor(self->panel[forward ? to : from], i % ANCHORS);
         trace_line(a, b, out);
         const int cost = cost_of(self, out);
-        if (cost >= least)
+        if (cost >= best_cost)
             continue;
 
-        least = cost;
+        best_cost = cost;
         /* best[0] is the anchor at `from`; `a` is that at the lower place. */
         best[!forward] = a;
         best[forward] = b;

@@ -11,46 +11,55 @@
 #include "core/base/node.h"
 #include "tui/draw/cells.h"
 
-enum { STAGE_PATH_MAX = 2 * (CELLS_ROWS_MAX + CELLS_COLS_MAX) };
+enum { RING_LAYOUT_PATH_MAX = 2 * (CELLS_ROWS_MAX + CELLS_COLS_MAX) };
 enum { HEADLINE_LINES = 3 };
 
-enum stage_edge { EDGE_TOP, EDGE_RIGHT, EDGE_BOTTOM, EDGE_LEFT, EDGE_NONE /* off the ring */ };
-
-struct stage_cell {
-    int row, col;
-    enum stage_edge edge;
-    bool corner; /* the first cell of its edge, going clockwise */
+enum ring_layout_edge {
+    EDGE_TOP,
+    EDGE_RIGHT,
+    EDGE_BOTTOM,
+    EDGE_LEFT,
+    EDGE_NONE /* off the ring */
 };
 
-struct stage {
+struct ring_layout_cell {
+    int row, col;
+    enum ring_layout_edge edge;
+    bool is_corner; /* the first cell of its edge, going clockwise */
+};
+
+struct ring_layout {
     uint8_t nodes;
-    bool fits;                           /* if not, nothing else is valid: show a list */
-    int inset;                           /* columns left and right of the ring */
-    struct rect panel[NODES_MAX];        /* by place */
-    struct rect headline, story, events; /* between the panels; no rows without space */
+    bool fits;                              /* if not, nothing else is valid: show a list */
+    int inset;                              /* columns left and right of the ring */
+    struct rect panel[NODES_MAX];           /* by place */
+    struct rect headline, incident, events; /* between the panels; no rows without space */
     /* The visible cells of the ring, clockwise.  The link from place i to the next is
      * [first[i], first[i + 1]), and if it is cut, the scissors are at cut[i]. */
-    struct stage_cell path[STAGE_PATH_MAX];
+    struct ring_layout_cell path[RING_LAYOUT_PATH_MAX];
     int first[NODES_MAX + 1], cut[NODES_MAX];
 };
 
 /* Places everything on a stage of cols x rows, with panels of at most so many lines.
  * Requires NODES_MIN <= nodes <= NODES_MAX. */
-void stage_compute(uint8_t nodes, int panel_lines, int cols, int rows, struct stage *out);
+void ring_layout_compute(uint8_t nodes, int panel_lines, int cols, int rows,
+                         struct ring_layout *out);
 /* Returns whether this cell lies in the panel of any node. */
-bool stage_is_panel(const struct stage *self, int row, int col);
+bool ring_layout_is_panel(const struct ring_layout *self, int row, int col);
 
 /* The cells that a message passes, at a steady speed. */
-struct stage_route {
+struct ring_layout_route {
     int count, links;        /* how many cells and links it passes */
     int first_cut, last_cut; /* indices of cells with scissors; -1: none */
-    struct stage_cell cell[STAGE_PATH_MAX];
+    struct ring_layout_cell cell[RING_LAYOUT_PATH_MAX];
 };
 
-enum stage_direction { STAGE_ANTICLOCKWISE, STAGE_CLOCKWISE };
+enum ring_layout_direction { RING_LAYOUT_ANTICLOCKWISE, RING_LAYOUT_CLOCKWISE };
 
 /* Along the ring between two different places.  Bit i of `cut_links` says that link i is cut. */
-void stage_along(const struct stage *self, int from, int to, enum stage_direction direction,
-                 unsigned cut_links, struct stage_route *out);
+void ring_layout_route_along(const struct ring_layout *self, int from, int to,
+                             enum ring_layout_direction direction, unsigned cut_links,
+                             struct ring_layout_route *out);
 /* In a straight line that avoids the panels and, where it can, the texts. */
-void stage_across(const struct stage *self, int from, int to, struct stage_route *out);
+void ring_layout_route_direct(const struct ring_layout *self, int from, int to,
+                              struct ring_layout_route *out);

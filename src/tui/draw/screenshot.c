@@ -15,7 +15,7 @@
 enum { CELL_WIDTH = 9, CELL_HEIGHT = 19, BASELINE = 14, MARGIN = 12 }; /* pixels */
 
 /* Vertical lines reach a little into the next row, or viewers that smooth edges show a seam. */
-static const struct picture_stroke strokes[] = {
+static const struct screenshot_stroke strokes[] = {
     { U'─', 1, "m0 9.5h9" },
     { U'│', 1, "m4.5-.25v19.5" },
     { U'━', 3, "m0 9.5h9" },
@@ -37,7 +37,7 @@ static const struct picture_stroke strokes[] = {
     { U'█', 9, "m4.5-.25v19.5" },
 };
 
-const struct picture_stroke *picture_stroke(uint32_t rune) {
+const struct screenshot_stroke *screenshot_stroke(uint32_t rune) {
     /* No box character comes before this one, so ordinary text skips the search. */
     for (size_t i = 0; rune >= U'─' && i < COUNT_OF(strokes); i++) {
         if (strokes[i].rune == rune)
@@ -47,27 +47,27 @@ const struct picture_stroke *picture_stroke(uint32_t rune) {
 }
 
 /* Neighbouring cells of one look, and where and how they are drawn. */
-struct svg_piece {
+struct svg_span {
     const struct cell *cell;
     int count, x, y;
-    uint32_t ink;
+    uint32_t foreground;
     uint8_t attributes;
 };
 
 /* Writes one SVG path for all box characters of the piece whose strokes are `width` pixels wide.
  * Horizontal neighbours become one line. */
-static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
+static void write_strokes(const struct svg_span *span, int width, FILE *out) {
     bool any = false;
-    for (int i = 0; i < piece->count; i++) {
-        const uint32_t rune = piece->cell[i].rune;
-        const struct picture_stroke *stroke = picture_stroke(rune);
+    for (int i = 0; i < span->count; i++) {
+        const uint32_t rune = span->cell[i].rune;
+        const struct screenshot_stroke *stroke = screenshot_stroke(rune);
         if (stroke == NULL || stroke->width != width)
             continue;
 
         /* The first such character opens the element. */
         if (!any) {
-            fprintf(out, "<path stroke=\"#%06x\"", piece->ink);
-            if (piece->attributes & THEME_DIM)
+            fprintf(out, "<path stroke=\"#%06x\"", span->foreground);
+            if (span->attributes & THEME_DIM)
                 fputs(" opacity=\"0.6\"", out);
             if (width != 1)
                 fprintf(out, " stroke-width=\"%d\"", width);
@@ -75,15 +75,14 @@ static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
         }
 
         any = true;
-        const int first = i, x = piece->x + i * CELL_WIDTH;
+        const int first = i, x = span->x + i * CELL_WIDTH;
         /* A horizontal line runs through the middle of the row: 9.5 of its 19 pixels. */
         if (rune == U'─' || rune == U'━') {
-            while (i + 1 < piece->count && piece->cell[i + 1].rune == rune)
+            while (i + 1 < span->count && span->cell[i + 1].rune == rune)
                 i++;
-            fprintf(out, "M%d %d.5h%d", x, piece->y + CELL_HEIGHT / 2,
-                    (i + 1 - first) * CELL_WIDTH);
+            fprintf(out, "M%d %d.5h%d", x, span->y + CELL_HEIGHT / 2, (i + 1 - first) * CELL_WIDTH);
         } else {
-            fprintf(out, "M%d %d%s", x, piece->y, stroke->path);
+            fprintf(out, "M%d %d%s", x, span->y, stroke->path);
         }
     }
 
@@ -92,15 +91,15 @@ static void write_strokes(const struct svg_piece *piece, int width, FILE *out) {
 }
 
 static bool is_text(const struct cell *cell) {
-    return cell->rune != ' ' && picture_stroke(cell->rune) == NULL;
+    return cell->rune != ' ' && screenshot_stroke(cell->rune) == NULL;
 }
 
 /* Writes the characters of the piece that are not strokes as one SVG text element.  It is
- * stretched to its cells, so that columns line up in any font.  default_ink is the picture's
+ * stretched to its cells, so that columns line up in any font.  default_foreground is the picture's
  * text colour. */
-static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE *out) {
-    const struct cell *cell = piece->cell;
-    int from = 0, end = piece->count;
+static void write_text(const struct svg_span *span, uint32_t default_foreground, FILE *out) {
+    const struct cell *cell = span->cell;
+    int from = 0, end = span->count;
     while (from < end && !is_text(&cell[from]))
         from++;
     while (end > from && !is_text(&cell[end - 1]))
@@ -124,34 +123,35 @@ static void write_text(const struct svg_piece *piece, uint32_t default_ink, FILE
             cell_add_text(&cell[i], &text);
     }
 
-    fprintf(out, "<text x=\"%d\" y=\"%d\"", piece->x + from * CELL_WIDTH, piece->y + BASELINE);
+    fprintf(out, "<text x=\"%d\" y=\"%d\"", span->x + from * CELL_WIDTH, span->y + BASELINE);
     if (end - from > 1)
         fprintf(out, " textLength=\"%d\"", (end - from) * CELL_WIDTH);
 
     /* Spacing alone would tear apart the letters of a joined script. */
-    if (cell_is_foreign(&cell[from]))
+    if (cell_has_uncertain_width(&cell[from]))
         fputs(" lengthAdjust=\"spacingAndGlyphs\"", out);
-    if (piece->ink != default_ink)
-        fprintf(out, " fill=\"#%06x\"", piece->ink);
-    if (piece->attributes & THEME_BOLD)
+    if (span->foreground != default_foreground)
+        fprintf(out, " fill=\"#%06x\"", span->foreground);
+    if (span->attributes & THEME_BOLD)
         fputs(" font-weight=\"bold\"", out);
-    if (piece->attributes & THEME_DIM)
+    if (span->attributes & THEME_DIM)
         fputs(" opacity=\"0.6\"", out);
 
     fprintf(out, ">%s</text>\n", text.data);
 }
 
-/* How many of `most` cells form a piece.  It ends after two blanks and where foreign text begins
- * or ends.  Invisible cells at its end are left out, so it may be empty. */
-static int piece_length(const struct cell *cell, int most) {
+/* How many of `cells_max` cells form a piece.  It ends after two blanks and where foreign text
+ * begins or ends.  Invisible cells at its end are left out, so it may be empty. */
+static int span_length(const struct cell *cell, int cells_max) {
     int count = 1;
-    for (int blanks = 0; count < most; count++) {
+    for (int blanks = 0; count < cells_max; count++) {
         const struct cell *next = &cell[count];
         if (next->rune == RUNE_RIGHT_HALF)
             continue;
-        if (cell_look(next) != cell_look(cell))
+        if (cell_style_key(next) != cell_style_key(cell))
             break;
-        if (next->rune != ' ' && (blanks >= 2 || cell_is_foreign(next) != cell_is_foreign(cell)))
+        if (next->rune != ' ' &&
+            (blanks >= 2 || cell_has_uncertain_width(next) != cell_has_uncertain_width(cell)))
             break;
 
         blanks = next->rune == ' ' ? blanks + 1 : 0;
@@ -167,7 +167,7 @@ static int piece_length(const struct cell *cell, int most) {
 /* Writes the screen as an SVG picture: piece by piece its background, its thin, thick and solid
  * strokes, and its text. */
 static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
-    const struct theme_look plain = { THEME_DEFAULT, THEME_DEFAULT, 0 };
+    const struct theme_attrs plain = { THEME_DEFAULT, THEME_DEFAULT, 0 };
     const int width = 2 * MARGIN + cells->cols * CELL_WIDTH;
     const int height = 2 * MARGIN + cells->rows * CELL_HEIGHT;
     fprintf(
@@ -177,48 +177,51 @@ static void write_svg(const struct cells *cells, enum theme theme, FILE *out) {
         "font-size=\"15\" fill=\"#%06x\">\n"
         "<style>path{fill:none}</style>\n"
         "<rect width=\"100%%\" height=\"100%%\" rx=\"8\" fill=\"#%06x\"/>\n",
-        width, height, width, height, theme_ink(theme, plain), theme_paper(theme, plain));
+        width, height, width, height, theme_foreground_rgb(theme, plain),
+        theme_background_rgb(theme, plain));
 
     for (int at = 0; at < cells->rows * cells->cols; at++) {
         const int row = at / cells->cols, col = at % cells->cols;
         const struct cell *cell = &cells->cell[row][col];
-        const struct theme_look look = theme_look(theme, DEPTH_256, (enum style)cell->style);
+        const struct theme_attrs attrs = theme_attrs(theme, DEPTH_256, (enum style)cell->style);
         /* A cell's own reverse video cancels that of its style. */
-        const bool reverse = ((look.attributes & THEME_REVERSE) != 0) != cell->reverse;
-        const uint32_t ink = theme_ink(theme, look), paper = theme_paper(theme, look);
-        struct svg_piece piece = {
+        const bool reverse = ((attrs.attributes & THEME_REVERSE) != 0) != cell->reverse;
+        const uint32_t foreground = theme_foreground_rgb(theme, attrs),
+                       background = theme_background_rgb(theme, attrs);
+        struct svg_span span = {
             .cell = cell,
-            .count = piece_length(cell, cells->cols - col),
+            .count = span_length(cell, cells->cols - col),
             .x = MARGIN + col * CELL_WIDTH,
             .y = MARGIN + row * CELL_HEIGHT,
-            .ink = reverse ? paper : ink,
-            .attributes = look.attributes,
+            .foreground = reverse ? background : foreground,
+            .attributes = attrs.attributes,
         };
-        if (piece.count == 0)
+        if (span.count == 0)
             continue;
 
-        if (reverse || look.bg != THEME_DEFAULT) {
+        if (reverse || attrs.bg != THEME_DEFAULT) {
             fprintf(out, "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"%d\" fill=\"#%06x\"/>\n",
-                    piece.x, piece.y, piece.count * CELL_WIDTH, CELL_HEIGHT, reverse ? ink : paper);
+                    span.x, span.y, span.count * CELL_WIDTH, CELL_HEIGHT,
+                    reverse ? foreground : background);
         }
 
         /* These are all the widths that `strokes` has. */
-        write_strokes(&piece, 1, out);
-        write_strokes(&piece, 3, out);
-        write_strokes(&piece, CELL_WIDTH, out);
-        write_text(&piece, theme_ink(theme, plain), out);
+        write_strokes(&span, 1, out);
+        write_strokes(&span, 3, out);
+        write_strokes(&span, CELL_WIDTH, out);
+        write_text(&span, theme_foreground_rgb(theme, plain), out);
         /* Go on behind the piece; the loop adds the last 1. */
-        at += piece.count - 1;
+        at += span.count - 1;
     }
 
     fputs("</svg>\n", out);
 }
 
-void picture_write(const struct cells *cells, enum picture_format format, enum theme theme,
-                   FILE *out) {
-    if (format == PICTURE_SVG) {
+void screenshot_write(const struct cells *cells, enum screenshot_format format, enum theme theme,
+                      FILE *out) {
+    if (format == SCREENSHOT_SVG) {
         write_svg(cells, theme, out);
-    } else if (format == PICTURE_ANSI) {
+    } else if (format == SCREENSHOT_ANSI) {
         ansi_write(cells, theme, out);
     } else {
         for (int row = 0; row < cells->rows; row++) {
@@ -229,17 +232,17 @@ void picture_write(const struct cells *cells, enum picture_format format, enum t
     }
 }
 
-bool picture_format(const char *path, enum picture_format *out) {
+bool screenshot_format(const char *path, enum screenshot_format *out) {
     const char *dot = strrchr(path, '.');
     /* A dot that begins the file's name, as in ".svg", is no extension. */
     if (dot == NULL || dot == path || dot[-1] == '/')
         return false;
     if (text_equal(dot, ".txt"))
-        *out = PICTURE_TEXT;
+        *out = SCREENSHOT_TEXT;
     else if (text_equal(dot, ".ans"))
-        *out = PICTURE_ANSI;
+        *out = SCREENSHOT_ANSI;
     else if (text_equal(dot, ".svg"))
-        *out = PICTURE_SVG;
+        *out = SCREENSHOT_SVG;
     else
         return false;
 

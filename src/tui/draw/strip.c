@@ -13,8 +13,10 @@
 struct text strip_begin(struct strip *self, int weight, enum style style) {
     REQUIRE(self->count < STRIP_ITEMS_MAX);
     struct strip_item *item = &self->item[self->count++];
-    *item = (struct strip_item){ .weight = weight, .style = style, .right = self->right };
-    return text_in(item->text, sizeof item->text);
+    *item = (struct strip_item){ .weight = weight,
+                                 .style = style,
+                                 .is_right_aligned = self->is_right_aligned };
+    return text_init(item->text, sizeof item->text);
 }
 
 void strip_add(struct strip *self, int weight, enum style style, const char *format, ...) {
@@ -57,10 +59,10 @@ void strip_draw(struct strip *self, struct cells *cells, struct rect rect) {
         if (item->cols == 0)
             continue;
         /* The separator ends just before `col`.  The first item, in column 1, has none. */
-        if (separates && !item->right && col > 1)
+        if (separates && !item->is_right_aligned && col > 1)
             draw_text_right(cells, rect, 0, col, STYLE_FRAME, self->separator);
         /* Items on the right are moved by all the columns that are spare. */
-        item->col = item->right ? col + rect.cols - width : col;
+        item->col = item->is_right_aligned ? col + rect.cols - width : col;
         col += cells_text(cells, rect, 0, item->col, item->style, item->text) + gap;
     }
 }
@@ -75,6 +77,6 @@ void strip_draw_bar(struct strip *self, struct cells *cells, struct rect rect, e
             continue;
         cells_put(cells, rect, 0, item->col - 1, ' ', STYLE_WARN);
         cells_put(cells, rect, 0, item->col + item->cols, ' ', STYLE_WARN);
-        cells_mark(cells, rect, 0, item->col - 1, item->cols + 2, true);
+        cells_set_reverse(cells, rect, 0, item->col - 1, item->cols + 2, true);
     }
 }

@@ -15,11 +15,11 @@ enum { B = THEME_BOLD, D = THEME_DIM, R = THEME_REVERSE, U = THEME_UNDERLINE };
 
 /* Themes differ in their colours, not in emphasis.  Every state also has a word and a glyph. */
 static const struct {
-    uint8_t mono, few;        /* attributes without colours, and with 8 */
-    int8_t colour[2];         /* of these 8 */
-    uint8_t many;             /* attributes with 256 colours */
-    int16_t fine[THEME_MONO]; /* of these 256, by theme */
-} looks[] = {
+    uint8_t mono, attributes_8;     /* attributes without colours, and with 8 */
+    int8_t colour[2];               /* of these 8 */
+    uint8_t attributes_256;         /* attributes with 256 colours */
+    int16_t colour_256[THEME_MONO]; /* of these 256, by theme */
+} style_table[] = {
 #define X(symbol, ...) { __VA_ARGS__ },
     STYLES(X)
 #undef X
@@ -34,26 +34,29 @@ static bool is_light(enum theme theme) {
     return theme == THEME_LIGHT || theme == THEME_COLOUR_BLIND_LIGHT;
 }
 
-struct theme_look theme_look(enum theme theme, enum depth depth, enum style style) {
+struct theme_attrs theme_attrs(enum theme theme, enum depth depth, enum style style) {
     REQUIRE(depth < DEPTH_COUNT && style < STYLE_COUNT && theme < THEME_COUNT);
 
     const bool light = is_light(theme);
     if (depth == DEPTH_MONO || theme == THEME_MONO)
-        return (struct theme_look){ NONE, NONE, looks[style].mono };
+        return (struct theme_attrs){ NONE, NONE, style_table[style].mono };
     /* Terminals brighten bold colours, so some of those are readable on one background only. */
-    if (depth == DEPTH_8 && theme == THEME_NEUTRAL && looks[style].few == THEME_BOLD &&
-        looks[style].colour[0] != looks[style].colour[1])
-        return (struct theme_look){ NONE, NONE, THEME_BOLD };
+    if (depth == DEPTH_8 && theme == THEME_NEUTRAL &&
+        style_table[style].attributes_8 == THEME_BOLD &&
+        style_table[style].colour[0] != style_table[style].colour[1])
+        return (struct theme_attrs){ NONE, NONE, THEME_BOLD };
     /* colour[0] is for dark themes, and colour[1] for light ones. */
     if (depth == DEPTH_8)
-        return (struct theme_look){ looks[style].colour[light], NONE, looks[style].few };
+        return (struct theme_attrs){ style_table[style].colour[light], NONE,
+                                     style_table[style].attributes_8 };
 
-    /* THEME_MONO is the last theme, and has no entry in `fine`.  Only the status bar has a
+    /* THEME_MONO is the last theme, and has no entry in `colour_256`.  Only the status bar has a
      * background. */
-    struct theme_look look = { looks[style].fine[theme], NONE, looks[style].many };
+    struct theme_attrs attrs = { style_table[style].colour_256[theme], NONE,
+                                 style_table[style].attributes_256 };
     if (style == STYLE_STATUS)
-        look.bg = light ? 254 : 236; /* a light and a dark grey */
-    return look;
+        attrs.bg = light ? 254 : 236; /* a light and a dark grey */
+    return attrs;
 }
 
 /* Returns one of xterm's 256 colours as 0xRRGGBB.  The themes use only the 6x6x6 cube (16 to
@@ -67,15 +70,15 @@ static uint32_t rgb_of(int colour) {
     return level[cube / 36] << 16 | level[cube / 6 % 6] << 8 | level[cube % 6];
 }
 
-uint32_t theme_ink(enum theme theme, struct theme_look look) {
-    if (look.fg != THEME_DEFAULT)
-        return rgb_of(look.fg);
+uint32_t theme_foreground_rgb(enum theme theme, struct theme_attrs attrs) {
+    if (attrs.fg != THEME_DEFAULT)
+        return rgb_of(attrs.fg);
     return is_light(theme) ? 0x24292f : 0xd8dee9;
 }
 
-uint32_t theme_paper(enum theme theme, struct theme_look look) {
-    if (look.bg != THEME_DEFAULT)
-        return rgb_of(look.bg);
+uint32_t theme_background_rgb(enum theme theme, struct theme_attrs attrs) {
+    if (attrs.bg != THEME_DEFAULT)
+        return rgb_of(attrs.bg);
     return is_light(theme) ? 0xffffff : 0x101418;
 }
 

@@ -21,9 +21,9 @@
 void key_isolate(struct dashboard *d) {
     struct command heal[NODES_MAX];
     int count = 0;
-    const struct command cut_off = command_for(COMMAND_ISOLATE, set_of(d->selected));
-    if (!state_reflects(d->view->state, &cut_off)) {
-        act_on_node(d, COMMAND_ISOLATE, d->selected);
+    const struct command isolate = command_for(COMMAND_ISOLATE, set_of(d->selected));
+    if (!state_reflects(d->view->state, &isolate)) {
+        action_on_node(d, COMMAND_ISOLATE, d->selected);
         return;
     }
 
@@ -33,23 +33,23 @@ void key_isolate(struct dashboard *d) {
         heal[count++] = (struct command){ .kind = COMMAND_HEAL, .from = d->selected, .to = other };
     }
 
-    act_on_ring(d, heal, count);
+    action_submit(d, heal, count);
 }
 
 void key_heal(struct dashboard *d) {
     const struct command command = command_for(COMMAND_HEAL, SET_EMPTY);
     if (state_needs_heal(d->view->state))
-        act_on_ring(d, &command, 1);
+        action_submit(d, &command, 1);
     else if (set_is_empty(d->view->state->hung_disks))
-        answer_refuse(d, "no link is cut");
+        status_message_error(d, "no link is cut");
     else
-        answer_refuse(d, "no link is cut; a disk hangs until `:disk all works`");
+        status_message_error(d, "no link is cut; a disk hangs until `:disk all works`");
 }
 
 void key_undo(struct dashboard *d) {
     struct command repairs[COMMAND_LOG_REPAIRS_MAX];
     int fault;
-    if (!act_prepare(d))
+    if (!action_prepare(d))
         return;
 
     /* A fault that still waits for a leader is the last one. */
@@ -60,24 +60,24 @@ void key_undo(struct dashboard *d) {
         command_log_repair(d->command_log, d->view->state, d->now_us, &fault, repairs);
     if (count == 0) {
         const bool is_wiped = !set_is_empty(state_wiped(d->view->state));
-        answer_refuse(d, "nothing to undo: %s",
-                      is_wiped ? "a wiped disk stays wiped" : "no fault is in force");
+        status_message_error(d, "nothing to undo: %s",
+                             is_wiped ? "a wiped disk stays wiped" : "no fault is in force");
         return;
     }
 
     const struct command undone = d->command_log->row[fault].command;
-    act_on_ring(d, repairs, count);
+    action_submit(d, repairs, count);
 
     /* Undoing a fault does not bring the old leader back: say so. */
     const struct state *state = dashboard_present(d)->state;
     const uint8_t leader = state_leader(state, d->present_us);
-    struct text answer = answer_begin(d);
-    text_add(&answer, "undone: ");
-    command_print(&undone, &answer);
+    struct text message = status_message_begin(d);
+    text_add(&message, "undone: ");
+    command_print(&undone, &message);
     /* The role in which a polled node returns is unknown until it is asked. */
     if (command_kills(undone.kind) && !state->subject->is_polled)
-        text_addf(&answer, "; %s %s", words_names(repairs->who).data,
-                  set_count(repairs->who) > 1 ? "return as followers" : "returns as a follower");
+        text_addf(&message, "; %s %s", compact_names(repairs->nodes).data,
+                  set_count(repairs->nodes) > 1 ? "return as followers" : "returns as a follower");
     if (leader != NODE_NONE && !subject_tui_of(state->subject)->hides_election)
-        text_addf(&answer, "; %s still leads", node_name(leader));
+        text_addf(&message, "; %s still leads", node_name(leader));
 }

@@ -17,24 +17,24 @@ void key_kill_or_pause(struct dashboard *d) {
     const struct state_node *node = dashboard_selected(d);
     const bool is_paused = set_has(state_resumable(d->view->state), d->selected);
     if (!node->live && targets_revive(d) != d->selected)
-        answer_refuse(d, "%s has not started yet", node_name(d->selected));
+        status_message_error(d, "%s has not started yet", node_name(d->selected));
     else if (!node->live)
-        answer_refuse(d, "%s is down%s: r revives it", node_name(d->selected),
-                      d->key == 'k' ? " already" : "");
+        status_message_error(d, "%s is down%s: r revives it", node_name(d->selected),
+                             d->key == 'k' ? " already" : "");
     else if (d->key == 'k')
-        act_on_node(d, COMMAND_KILL, d->selected);
+        action_on_node(d, COMMAND_KILL, d->selected);
     else
-        act_on_node(d, is_paused ? COMMAND_RESUME : COMMAND_PAUSE, d->selected);
+        action_on_node(d, is_paused ? COMMAND_RESUME : COMMAND_PAUSE, d->selected);
 }
 
 void key_revive(struct dashboard *d) {
     const uint8_t node = targets_revive(d);
     if (node != NODE_NONE)
-        act_on_node(d, COMMAND_REVIVE, node);
-    else if (dashboard_selected(d)->frozen)
-        answer_refuse(d, "%s is paused, not down: s resumes it", node_name(d->selected));
+        action_on_node(d, COMMAND_REVIVE, node);
+    else if (dashboard_selected(d)->paused_by_command)
+        status_message_error(d, "%s is paused, not down: s resumes it", node_name(d->selected));
     else
-        answer_refuse(d, "no node is down");
+        status_message_error(d, "no node is down");
 }
 
 void key_kill_leader(struct dashboard *d) {
@@ -42,7 +42,8 @@ void key_kill_leader(struct dashboard *d) {
     if (pending_would_wait(d))
         pending_add(d, PENDING_KILL);
     else if (leader != NODE_NONE)
-        act_on_node(d, COMMAND_KILL, leader);
+        action_on_node(d, COMMAND_KILL, leader);
     else
-        answer_refuse(d, "%s", subject_phrase(d->view->header.subject, PHRASE_NO_LEADER_TO_KILL));
+        status_message_error(d, "%s",
+                             subject_phrase(d->view->header.subject, PHRASE_NO_LEADER_TO_KILL));
 }

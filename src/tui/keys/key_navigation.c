@@ -17,23 +17,23 @@
  * panel, the nearest. */
 static void select_towards(struct dashboard *d, int down, int right) {
     const uint8_t from = d->selected;
-    int least = INT_MAX;
+    int best_cost = INT_MAX;
 
     for (uint8_t node = 0; node < d->view->nodes; node++) {
         const int rows = d->panel_at[node].row - d->panel_at[from].row;
         const int cols = d->panel_at[node].col - d->panel_at[from].col;
         const int ahead = rows * down + cols * right;
         /* The column of a centred panel is rounded down; the 1 lets the right side win a tie. */
-        const int aside = abs(down != 0 ? cols - 1 : rows);
-        const int cost = aside * CELLS_COLS_MAX + ahead;
-        if (ahead > 0 && cost < least) {
-            least = cost;
+        const int offset = abs(down != 0 ? cols - 1 : rows);
+        const int cost = offset * CELLS_COLS_MAX + ahead;
+        if (ahead > 0 && cost < best_cost) {
+            best_cost = cost;
             d->selected = node;
         }
     }
 
     if (d->selected == from)
-        answer_refuse(d, "no node in that direction; Tab selects the next one");
+        status_message_error(d, "no node in that direction; Tab selects the next one");
 }
 
 void key_select(struct dashboard *d) {
@@ -63,7 +63,7 @@ void key_page(struct dashboard *d) {
 }
 
 void key_close(struct dashboard *d) {
-    if (d->on_top_count > 0)
+    if (d->overlay_count > 0)
         page_close(d);
     else
         d->page_name = HOME_PAGE_NAME;
@@ -71,9 +71,9 @@ void key_close(struct dashboard *d) {
 
 void key_quit(struct dashboard *d) {
     if (display_can_quit())
-        d->over = true;
+        d->should_exit = true;
     else
-        answer_refuse(d, "%s; :restart starts over", display_traits().instead_of_quit);
+        status_message_error(d, "%s; :restart starts over", display_traits().quit_hint);
 }
 
 void key_redraw(struct dashboard *d) {

@@ -13,7 +13,7 @@
 #include "tui/model/playhead.h"
 #include "tui/model/speed.h"
 
-#define HELD_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
+#define PAUSED_BY_LESSON "this page has stopped the clock; it runs again when the lesson goes on"
 
 void key_speed(struct dashboard *d) {
     static const uint32_t speeds[] = { SPEED_MIN_PERMILLE, 20, 50, 100, 200, 500, 1000, 2000, 5000,
@@ -36,41 +36,41 @@ void key_speed(struct dashboard *d) {
     else if (next != 0)
         speed_set(d, next);
     else
-        answer_refuse(d,
-                      d->key == '+' ? "10× is as fast as it goes" : "0.01× is as slow as it goes");
+        status_message_error(d, d->key == '+' ? "10× is as fast as it goes"
+                                              : "0.01× is as slow as it goes");
 }
 
 void key_jump(struct dashboard *d) {
     const enum jump to = d->key == ',' || d->key == '.' ? JUMP_EVENT : JUMP_MARK;
     const bool forward = d->key == '.' || d->key == '>';
-    const char *what = to == JUMP_MARK ? "mark" : "event";
+    const char *noun = to == JUMP_MARK ? "mark" : "event";
     if (playhead_jump(d->playhead, to, forward, d->present_us))
         dashboard_update_view(d);
     else if (!forward)
-        answer_none_earlier(d, text_temp("no earlier %s", what));
-    else if (!d->playhead->past)
-        answer_refuse(d, "this is the present; , goes back in time");
-    else if (d->live)
-        answer_refuse(d, "no later %s yet; n returns to now", what);
+        status_message_no_earlier(d, text_temp("no earlier %s", noun));
+    else if (!d->playhead->is_past)
+        status_message_error(d, "this is the present; , goes back in time");
+    else if (d->is_live)
+        status_message_error(d, "no later %s yet; n returns to now", noun);
     else
-        answer_refuse(d, "no later %s%s", what, d->reading ? " has been read yet" : "");
+        status_message_error(d, "no later %s%s", noun, d->is_loading ? " has been read yet" : "");
 }
 
 void key_pause(struct dashboard *d) {
     struct playhead *head = d->playhead;
-    if (head->past) {
-        head->playing = !head->playing;
-        if (head->playing && !d->live && head->t_us >= head->last_us)
-            playhead_to(head, 0);
+    if (head->is_past) {
+        head->is_playing = !head->is_playing;
+        if (head->is_playing && !d->is_live && head->t_us >= head->last_us)
+            playhead_seek(head, 0);
         /* The playback counts real time from here. */
-        d->played_us = d->real_us;
+        d->playback_us = d->real_us;
         dashboard_update_view(d);
-    } else if (d->lesson.holds) {
-        answer_refuse(d, HELD_BY_LESSON);
+    } else if (d->lesson.has_paused_clock) {
+        status_message_error(d, PAUSED_BY_LESSON);
     } else if (dashboard_may_act(d)) {
-        speed_set_paused(d, !d->paused);
-        if (d->paused && d->session->header.subject->runs_in_real_time)
-            answer_with(
+        speed_set_paused(d, !d->is_paused);
+        if (d->is_paused && d->session->header.subject->runs_in_real_time)
+            status_message_info(
                 d, "all nodes are stopped, but their own clocks run on, so timeouts may expire");
     }
 }
@@ -78,16 +78,16 @@ void key_pause(struct dashboard *d) {
 void key_step(struct dashboard *d) {
     /* d->key is '.', which key_jump() takes for one event forward.  A lesson's page that holds
      * the clock still allows a step if it asks for this key. */
-    if (d->playhead->past) {
+    if (d->playhead->is_past) {
         key_jump(d);
     } else if (d->session->header.subject->runs_in_real_time) {
-        answer_refuse(d, "this cluster can be stepped only through its past: , goes back");
-    } else if (d->lesson.holds && !player_page_has_key(&d->session->player, ".")) {
-        answer_refuse(d, HELD_BY_LESSON);
+        status_message_error(d, "this cluster can be stepped only through its past: , goes back");
+    } else if (d->lesson.has_paused_clock && !runner_page_has_key(&d->session->runner, ".")) {
+        status_message_error(d, PAUSED_BY_LESSON);
     } else if (dashboard_may_act(d)) {
-        if (d->paused)
+        if (d->is_paused)
             engine_run_for(&d->session->engine, speed_step_us(d));
         else
-            answer_refuse(d, "the clock is running: Space stops it, and then . steps");
+            status_message_error(d, "the clock is running: Space stops it, and then . steps");
     }
 }

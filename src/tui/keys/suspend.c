@@ -7,7 +7,7 @@
 #include "tui/terminal/display.h"
 
 void suspend_process(struct dashboard *d) {
-    const bool pauses = d->session->engine.own_clocks && !d->paused; /* they would run on */
+    const bool pauses = d->session->engine.has_own_clocks && !d->is_paused; /* they would run on */
     if (pauses)
         speed_set_paused(d, true);
     display_suspend();
@@ -15,16 +15,16 @@ void suspend_process(struct dashboard *d) {
         speed_set_paused(d, false);
 
     /* A signal that ends the program may have come while it was stopped. */
-    const int signal = display_take_signals().ending;
+    const int signal = display_take_signals().terminating;
     dashboard_end_by_signal(d, signal);
     if (signal == 0)
         display_resume(); /* else the terminal is no longer ours */
-    d->changed = true;
+    d->needs_redraw = true;
 }
 
 void suspend_by_key(struct dashboard *d) {
     if (display_has_terminal())
         suspend_process(d);
     else
-        answer_refuse(d, "the program cannot be suspended with --no-terminal");
+        status_message_error(d, "the program cannot be suspended with --no-terminal");
 }

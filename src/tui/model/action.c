@@ -15,34 +15,34 @@
 #include "tui/model/limits.h"
 #include "tui/model/playback.h"
 
-bool act_prepare(struct dashboard *d) {
+bool action_prepare(struct dashboard *d) {
     if (!dashboard_may_act(d))
         return false;
 
-    if (d->playhead->past)
-        past_leave(d);
+    if (d->playhead->is_past)
+        playback_go_to_present(d);
     return true;
 }
 
-void act_on_ring(struct dashboard *d, const struct command *commands, int count) {
-    REQUIRE(!d->playhead->past);
+void action_submit(struct dashboard *d, const struct command *commands, int count) {
+    REQUIRE(!d->playhead->is_past);
 
-    lesson_before_act(d, commands, count);
+    lesson_before_action(d, commands, count);
     for (int i = 0; i < count; i++)
         journal_add_command(d, &commands[i]);
     engine_submit(&d->session->engine, commands, count);
 
-    if (d->answer[0] == '\0') {
-        struct text command = text_local(ANSWER_BYTES);
+    if (d->status_message[0] == '\0') {
+        struct text command = text_local(STATUS_MESSAGE_BYTES);
         command_print(commands, &command);
-        answer_with(d, "%s", command.data);
-        d->answer_echo = true;
+        status_message_info(d, "%s", command.data);
+        d->status_is_echo = true;
     }
 
-    intake_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
+    ingest_events(d); /* the next key must see the effect: `K` twice, `k` then `r` */
 }
 
-void act_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
+void action_on_node(struct dashboard *d, enum command_kind kind, uint8_t node) {
     struct command command = command_for(kind, set_of(node));
-    act_on_ring(d, &command, 1);
+    action_submit(d, &command, 1);
 }

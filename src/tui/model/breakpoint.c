@@ -17,37 +17,37 @@
 /* Starts to watch the condition at now_us.  If it is true already, remembers since when, so that
  * only its next change to true is a hit. */
 static void arm(struct breakpoint *self, const struct state *state, int64_t now_us) {
-    self->active = true;
+    self->is_armed = true;
     self->checked_us = now_us;
-    condition_watch(&self->watch, state);
-    self->already_us = condition_look(&self->watch, &self->condition, state, now_us);
+    condition_watch_init(&self->watch, state);
+    self->already_us = condition_poll(&self->watch, &self->condition, state, now_us);
 }
 
-bool breakpoint_command(struct dashboard *d, const char *words, struct statement_error *error) {
+bool breakpoint_command(struct dashboard *d, const char *arguments, struct statement_error *error) {
     struct breakpoint *self = &d->breakpoint;
     struct condition condition;
-    if (text_equal(words, "off")) {
-        self->active = false;
-    } else if (*words != '\0') {
-        if (!condition_parse(words, d->view->nodes, &condition, error) ||
+    if (text_equal(arguments, "off")) {
+        self->is_armed = false;
+    } else if (*arguments != '\0') {
+        if (!condition_parse(arguments, d->view->nodes, &condition, error) ||
             !condition_is_known(&condition, d->view->header.subject, error))
             return false;
         self->condition = condition;
         arm(self, d->view->state, d->now_us);
     }
 
-    struct text answer = answer_begin(d);
-    text_add(&answer, self->active ? "the clock stops when: " : "no breakpoint is set");
-    if (self->active)
-        condition_print(&self->condition, &answer);
-    if (self->active && self->already_us != TIME_NEVER)
-        text_add(&answer, " (already true; stops the next time it becomes true)");
+    struct text message = status_message_begin(d);
+    text_add(&message, self->is_armed ? "the clock stops when: " : "no breakpoint is set");
+    if (self->is_armed)
+        condition_print(&self->condition, &message);
+    if (self->is_armed && self->already_us != TIME_NEVER)
+        text_add(&message, " (already true; stops the next time it becomes true)");
 
     return true;
 }
 
 bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64_t now_us) {
-    if (!self->active)
+    if (!self->is_armed)
         return false;
     if (now_us < self->checked_us) { /* the user went back */
         arm(self, state, now_us);
@@ -56,39 +56,40 @@ bool breakpoint_is_hit(struct breakpoint *self, const struct state *state, int64
 
     /* state->now_us is the time of the last event; the state says nothing about earlier times. */
     int64_t at_us = time_max(state->now_us, self->checked_us);
-    for (; self->active && at_us <= now_us;
-         at_us = condition_again_us(&self->watch, state, at_us)) {
-        self->true_us = condition_look(&self->watch, &self->condition, state, at_us);
+    for (; self->is_armed && at_us <= now_us;
+         at_us = condition_recheck_us(&self->watch, state, at_us)) {
+        self->true_us = condition_poll(&self->watch, &self->condition, state, at_us);
         if (self->true_us == TIME_NEVER)
             self->already_us = TIME_NEVER;
 
         /* It stays armed while the condition is false, or has been true ever since it was set. */
-        self->active = self->true_us == self->already_us;
+        self->is_armed = self->true_us == self->already_us;
     }
 
     self->checked_us = now_us;
-    return !self->active;
+    return !self->is_armed;
 }
 
-struct text breakpoint_answer_hit(struct dashboard *d) {
-    struct text answer = answer_begin(d);
-    text_add(&answer, "until ");
-    condition_print(&d->breakpoint.condition, &answer);
-    text_addf(&answer, ": true at %s; Space to continue", words_clock(d->breakpoint.true_us).data);
-    return answer;
+struct text breakpoint_report_hit(struct dashboard *d) {
+    struct text message = status_message_begin(d);
+    text_add(&message, "until ");
+    condition_print(&d->breakpoint.condition, &message);
+    text_addf(&message, ": true at %s; Space to continue",
+              compact_clock(d->breakpoint.true_us).data);
+    return message;
 }
 
 bool breakpoint_check(struct dashboard *d, int64_t now_us) {
     /* While the past is shown, the playback checks the breakpoint instead. */
-    if (d->playhead->past ||
+    if (d->playhead->is_past ||
         !breakpoint_is_hit(&d->breakpoint, dashboard_present(d)->state, now_us))
         return false;
 
-    struct text answer = breakpoint_answer_hit(d);
+    struct text message = breakpoint_report_hit(d);
     speed_set_paused(d, true);
     const int64_t late_us = engine_now_us(&d->session->engine) - d->breakpoint.true_us;
     if (late_us >= US_PER_MS)
-        text_addf(&answer, "; the clock is %s further", short_time(late_us).data);
+        text_addf(&message, "; the clock is %s further", short_time(late_us).data);
 
     return true;
 }

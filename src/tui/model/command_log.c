@@ -36,18 +36,18 @@
 #include "tui/subject_tui.h"
 #include "report/reproduce.h"
 
-#define NOT_BOUND "# not guaranteed in this run: "
+#define NOT_GUARANTEED "# not guaranteed in this run: "
 
 /* ---- recording -------------------------------------------------------------------------- */
 
 /* Appends a row.  Once the log is full it is marked as cut, and takes no more rows. */
-static void add_row(struct command_log *self, int64_t t_us, enum recorded_kind kind,
+static void add_row(struct command_log *self, int64_t t_us, enum command_log_kind kind,
                     const char *text) {
-    self->cut |= self->count == RECORDED_MAX;
-    if (self->cut)
+    self->is_truncated |= self->count == COMMAND_LOG_ROWS_MAX;
+    if (self->is_truncated)
         return;
-    struct recorded *row = &self->row[self->count++];
-    *row = (struct recorded){ t_us, .kind = kind };
+    struct command_log_entry *row = &self->row[self->count++];
+    *row = (struct command_log_entry){ t_us, .kind = kind };
     text_copy(row->text, sizeof row->text, text);
 }
 
@@ -61,7 +61,7 @@ static struct short_text deadline(const struct state *state, int64_t took_us) {
     int64_t us = state->subject->runs_in_real_time ? 20 * timers->vote_timeout_us
                                                    : timers_recovery_us(timers);
     if (elect->policy == QUORUM_ACTIVE)
-        us += timers_join_us(timers) + elect->nodes * timers_membership_delay_us(timers);
+        us += timers_join_delay_us(timers) + elect->nodes * timers_membership_delay_us(timers);
 
     return short_duration((time_max(us, took_us) / US_PER_S + 1) * US_PER_S);
 }
@@ -70,41 +70,41 @@ static struct short_text deadline(const struct state *state, int64_t took_us) {
 static void add_outcome(struct command_log *self, const struct state *state,
                         const char *condition) {
     const struct short_text span = deadline(state, state->now_us - self->commanded_us);
-    add_row(self, state->now_us, RECORDED_OUTCOME,
+    add_row(self, state->now_us, LOGGED_OUTCOME,
             text_temp("expect %s within %s", condition, span.data));
 }
 
 /* Appends a row for the first violation of a property. */
-static void add_damage(struct command_log *self, const struct state *state,
-                       enum property property) {
+static void add_violation(struct command_log *self, const struct state *state,
+                          enum property property) {
     add_outcome(self, state, text_temp("violation %s", property_name(property)));
-    if (self->cut)
+    if (self->is_truncated)
         return;
 
-    self->row[self->count - 1].kind = RECORDED_DAMAGE;
+    self->row[self->count - 1].kind = LOGGED_VIOLATION;
     self->row[self->count - 1].property = property;
 }
 
 /* Turns each step of the story that began with the newest event into an expectation. */
-static void add_story(struct command_log *self, const struct story *story,
-                      const struct state *state) {
-    int first = story->count;
-    while (first > 0 && story->step[first - 1].first >= self->events)
+static void add_incident(struct command_log *self, const struct incident *incident,
+                         const struct state *state) {
+    int first = incident->count;
+    while (first > 0 && incident->steps[first - 1].first_event >= self->events)
         first--;
 
-    for (int i = first; i < story->count; i++) {
-        const struct story_step *step = &story->step[i];
-        if (step->kind == STORY_LEAD)
+    for (int i = first; i < incident->count; i++) {
+        const struct incident_step *step = &incident->steps[i];
+        if (step->kind == INCIDENT_LEAD)
             add_outcome(self, state, text_temp("leader %s", node_name(step->node)));
-        if (step->kind == STORY_REFUSED)
+        if (step->kind == INCIDENT_WRITE_REFUSED)
             add_outcome(self, state, "write refused");
-        if (step->kind == STORY_LAPSE && state_leader(state, step->t_us) == NODE_NONE)
+        if (step->kind == INCIDENT_LEASE_EXPIRED && state_leader(state, step->t_us) == NODE_NONE)
             add_outcome(self, state, "no leader");
 
         /* The leader has kept its place.  If no quorum is required, it may only have outlasted
          * another leader, so nothing is expected then. */
-        if (step->kind == STORY_STILL_LEAD && state->elect.policy != QUORUM_NONE)
-            add_row(self, state->now_us, RECORDED_STABLE,
+        if (step->kind == INCIDENT_STILL_LEAD && state->elect.policy != QUORUM_NONE)
+            add_row(self, state->now_us, LOGGED_STABLE,
                     text_temp("expect stable for %s",
                               short_duration(state->elect.timers.lease_us).data));
     }
@@ -114,24 +114,24 @@ void command_log_event(struct command_log *self, const struct event *event,
                        const struct view *after) {
     const struct state *state = after->state;
     if (!state->subject->runs_in_real_time)
-        add_story(self, &after->story, state); /* others do not repeat */
+        add_incident(self, &after->incident, state); /* others do not repeat */
     self->events = state->events;
 
-    const struct roles roles = role_tracker_event(&self->tracker, event, state);
+    const struct roles roles = role_tracker_on_event(&self->tracker, event, state);
     if (event->kind == EVENT_COMMAND && !command_has(&event->command, IS_IMPLICIT)) {
-        add_row(self, event->t_us, RECORDED_COMMAND, "");
+        add_row(self, event->t_us, LOGGED_COMMAND, "");
         self->commanded_us = event->t_us;
-        if (!self->cut) {
+        if (!self->is_truncated) {
             self->row[self->count - 1].command = event->command;
             self->row[self->count - 1].roles = roles;
         }
     } else if (event->kind == EVENT_EXPECT) {
-        add_row(self, event->t_us, event->met ? RECORDED_MET : RECORDED_FAILED, event->statement);
+        add_row(self, event->t_us, event->met ? LOGGED_MET : LOGGED_FAILED, event->statement);
     } else if (event->kind == EVENT_VIOLATION && event->property < PROPERTY_COUNT) {
         /* A violation that the scenario `expected` gets the row of that expectation. */
-        if ((self->broken >> event->property & 1u) == 0 && !event->expected)
-            add_damage(self, state, event->property);
-        self->broken |= UINT32_C(1) << event->property;
+        if ((self->violated >> event->property & 1u) == 0 && !event->expected)
+            add_violation(self, state, event->property);
+        self->violated |= UINT32_C(1) << event->property;
     }
 }
 
@@ -139,9 +139,9 @@ void command_log_event(struct command_log *self, const struct event *event,
 
 /* Returns the size of a fault of messages, clocks or disks, in the command's own unit (1 for a
  * disk that fails or hangs).  It is 0 for other rows, and for repairs such as `loss 0%`. */
-static int64_t strength(const struct recorded *row) {
+static int64_t magnitude(const struct command_log_entry *row) {
     const struct command *command = &row->command;
-    if (row->kind != RECORDED_COMMAND)
+    if (row->kind != LOGGED_COMMAND)
         return 0;
     if (command->kind != COMMAND_DISK)
         return command_amount(command);
@@ -152,14 +152,16 @@ static int64_t strength(const struct recorded *row) {
  * command of the same kind with strength 0, for the same link or all links, or for all of its
  * nodes. */
 static bool is_repaired(const struct command_log *self, int fault, int end) {
-    const struct command *was = &self->row[fault].command;
-    for (const struct recorded *row = &self->row[fault + 1]; row < &self->row[end]; row++) {
-        const struct command *is = &row->command;
-        if (row->kind != RECORDED_COMMAND || is->kind != was->kind || strength(row) != 0)
+    const struct command *injected = &self->row[fault].command;
+    for (const struct command_log_entry *row = &self->row[fault + 1]; row < &self->row[end];
+         row++) {
+        const struct command *later = &row->command;
+        if (row->kind != LOGGED_COMMAND || later->kind != injected->kind || magnitude(row) != 0)
             continue;
-        if (command_affects_links(was)
-                ? is->from == NODE_NONE || (is->from == was->from && is->to == was->to)
-                : set_is_empty(set_minus(was->who, is->who)))
+        if (command_affects_links(injected)
+                ? later->from == NODE_NONE ||
+                      (later->from == injected->from && later->to == injected->to)
+                : set_is_empty(set_minus(injected->nodes, later->nodes)))
             return true;
     }
 
@@ -171,8 +173,8 @@ static struct cuts cuts_before(const struct command_log *self, int end, uint8_t 
     struct cuts cuts;
     cuts_init(&cuts, nodes);
     for (int i = 0; i < end; i++) {
-        if (self->row[i].kind == RECORDED_COMMAND)
-            cuts_command(&cuts, &self->row[i].command);
+        if (self->row[i].kind == LOGGED_COMMAND)
+            cuts_apply(&cuts, &self->row[i].command);
     }
 
     return cuts;
@@ -192,70 +194,70 @@ static int heal(const struct command_log *self, int fault, const struct state *s
 
     for (uint8_t x = 0; x < state->elect.nodes; x++) {
         for (uint8_t y = (uint8_t)(x + 1); y < state->elect.nodes; y++) {
-            const bool forth = !cuts_reach(&now, x, y) && cuts_reach(&before, x, y);
-            const bool back = !cuts_reach(&now, y, x) && cuts_reach(&before, y, x);
-            if (!forth && !back)
+            const bool forward = !cuts_reach(&now, x, y) && cuts_reach(&before, x, y);
+            const bool backward = !cuts_reach(&now, y, x) && cuts_reach(&before, y, x);
+            if (!forward && !backward)
                 continue;
 
             /* A direction that an earlier fault holds keeps its messages. */
-            const uint8_t from = forth || !cuts_hold(&before, x, y) ? x : y;
+            const uint8_t from = forward || !cuts_is_held(&before, x, y) ? x : y;
             const uint8_t to = from == x ? y : x;
             out[count++] = (struct command){ .kind = COMMAND_HEAL,
                                              .from = from,
                                              .to = to,
-                                             .one_way = cuts_hold(&before, to, from) };
+                                             .one_way = cuts_is_held(&before, to, from) };
         }
     }
 
     return count;
 }
 
-bool command_log_opposite(const struct subject *subject, const struct command *fault,
-                          struct command *out) {
+bool command_log_inverse(const struct subject *subject, const struct command *fault,
+                         struct command *out) {
     const struct subject_tui *tui = subject_tui_of(subject);
     if (fault->kind == COMMAND_UNPLUG)
-        *out = command_for(COMMAND_PLUG, fault->who);
+        *out = command_for(COMMAND_PLUG, fault->nodes);
     else if (fault->kind == COMMAND_PAUSE)
-        *out = command_for(COMMAND_RESUME, fault->who);
+        *out = command_for(COMMAND_RESUME, fault->nodes);
     else if (command_kills(fault->kind) || fault->kind == COMMAND_SHUTDOWN)
-        *out = command_for(COMMAND_REVIVE, fault->who);
+        *out = command_for(COMMAND_REVIVE, fault->nodes);
     else
-        return fault->kind == COMMAND_OWN && tui->undo != NULL && tui->undo(fault, out);
+        return fault->kind == COMMAND_CUSTOM && tui->undo != NULL && tui->undo(fault, out);
 
     return true;
 }
 
 /* Narrows a repair down to the nodes that still need it.  Returns false if none does. */
-static bool keep_needed(const struct state *state, struct command *repair) {
+static bool restrict_to_needed(const struct state *state, struct command *repair) {
     if (repair->kind == COMMAND_PLUG)
-        repair->who = set_and(repair->who, state->cuts.unplugged);
+        repair->nodes = set_intersect(repair->nodes, state->cuts.unplugged);
     else if (repair->kind == COMMAND_RESUME)
-        repair->who = set_and(repair->who, state_resumable(state));
+        repair->nodes = set_intersect(repair->nodes, state_resumable(state));
     else if (repair->kind == COMMAND_REVIVE)
-        repair->who = set_and(repair->who, state_revivable(state));
+        repair->nodes = set_intersect(repair->nodes, state_revivable(state));
     else
         return !state_reflects(state, repair);
 
-    return !set_is_empty(repair->who);
+    return !set_is_empty(repair->nodes);
 }
 
 /* Stores the commands that undo row `fault`, and returns their number: 0 if it is no fault, or
  * is no longer in force.  `state` is the cluster after the rows before `end`. */
 static int repair(const struct command_log *self, int fault, int end, const struct state *state,
                   struct command *out) {
-    const struct command *was = &self->row[fault].command;
-    if (command_log_opposite(state->subject, was, out))
-        return keep_needed(state, out);
+    const struct command *injected = &self->row[fault].command;
+    if (command_log_inverse(state->subject, injected, out))
+        return restrict_to_needed(state, out);
 
     /* The other commands that cut links are cut, hold, partition and isolate. */
-    if (command_has(was, CUTS_LINKS))
+    if (command_has(injected, CUTS_LINKS))
         return heal(self, fault, state, out);
 
-    if (strength(&self->row[fault]) == 0 || is_repaired(self, fault, end))
+    if (magnitude(&self->row[fault]) == 0 || is_repaired(self, fault, end))
         return 0;
 
     /* The repair is the same command with strength 0. */
-    *out = *was;
+    *out = *injected;
     out->delay_us = 0;
     out->ppm = 0;
     out->drift_ppm = 0;
@@ -274,7 +276,7 @@ int command_log_repair(const struct command_log *self, const struct state *state
         end--;
 
     for (*fault = end - 1; *fault >= 0; --*fault) {
-        if (self->row[*fault].kind != RECORDED_COMMAND)
+        if (self->row[*fault].kind != LOGGED_COMMAND)
             continue;
         const int count = repair(self, *fault, end, state, out);
         if (count > 0)
@@ -291,19 +293,20 @@ int command_log_repair(const struct command_log *self, const struct state *state
  * or timer inequalities are broken on purpose, if the model checker chose the events, if
  * messages, clocks or disks are still faulty, or if the cuts do not split the cluster into clean
  * groups. */
-static const char *doubt(const struct command_log *self, const struct trace_header *header, int end,
-                         const struct cuts *cuts) {
+static const char *guarantee_prefix(const struct command_log *self,
+                                    const struct trace_header *header, int end,
+                                    const struct cuts *cuts) {
     const struct timers *timers = &header->elect.timers;
     if (header->elect.broken.bits != 0 || header->engine == ENGINE_CHECK ||
-        timers_broken(timers) != INEQUALITY_COUNT)
-        return NOT_BOUND;
+        timers_first_violation(timers) != INEQUALITY_COUNT)
+        return NOT_GUARANTEED;
 
     for (int i = 0; i < end; i++) {
-        const int64_t amount = strength(&self->row[i]);
+        const int64_t amount = magnitude(&self->row[i]);
         /* The timers allow for clocks that are wrong by drift_ppm, in either direction. */
         const int64_t allowed = self->row[i].command.kind == COMMAND_DRIFT ? timers->drift_ppm : 0;
         if ((amount > allowed || -amount > allowed) && !is_repaired(self, i, end))
-            return NOT_BOUND;
+            return NOT_GUARANTEED;
     }
 
     return cuts_are_clean(cuts) ? "" : "# hard to say: ";
@@ -314,20 +317,20 @@ static const char *doubt(const struct command_log *self, const struct trace_head
  * it. */
 static void write_outcome(const struct command_log *self, int i, const struct trace_header *header,
                           FILE *out) {
-    const struct recorded *row = &self->row[i];
+    const struct command_log_entry *row = &self->row[i];
     int next = i + 1;
-    while (next < self->count && self->row[next].kind != RECORDED_COMMAND)
+    while (next < self->count && self->row[next].kind != LOGGED_COMMAND)
         next++;
-    if (row->kind == RECORDED_STABLE && next < self->count &&
+    if (row->kind == LOGGED_STABLE && next < self->count &&
         self->row[next].t_us <= row->t_us + header->elect.timers.lease_us)
         return; /* the next command came too soon */
 
     const struct cuts cuts = cuts_before(self, i, header->elect.nodes);
-    print(out, "%s+0s %s\n", doubt(self, header, i, &cuts), row->text);
+    print(out, "%s+0s %s\n", guarantee_prefix(self, header, i, &cuts), row->text);
 }
 
 /* Writes a violation as a comment, so that it is not expected and makes the scenario fail. */
-static void write_damage(const struct recorded *row, FILE *out) {
+static void write_violation(const struct command_log_entry *row, FILE *out) {
     print(out,
           "# Here %s was violated.  This scenario fails for as long as that happens.\n"
           "# To make it pass only if that happens, remove the # from the next line.\n"
@@ -337,18 +340,19 @@ static void write_damage(const struct recorded *row, FILE *out) {
 
 /* Writes a line that keeps the run going until a little after the last violation, unless the last
  * command is late enough.  The expectations alone might all be met before it. */
-static void write_wait_for_damage(const struct command_log *self, const struct state *state,
-                                  const struct trace_header *header, bool has_overlap, FILE *out) {
+static void write_wait_for_violation(const struct command_log *self, const struct state *state,
+                                     const struct trace_header *header, bool has_overlap,
+                                     FILE *out) {
     int64_t until_us = has_overlap ? state->now_us : TIME_PAST;
     for (int i = 0; i < self->count; i++) {
-        if (self->row[i].kind == RECORDED_DAMAGE)
+        if (self->row[i].kind == LOGGED_VIOLATION)
             until_us = time_max(until_us, self->row[i].t_us + US_PER_S / 2);
     }
 
     if (until_us <= self->commanded_us)
         return;
 
-    const int64_t seconds = repeat_scenario_us(state, header, until_us) / US_PER_S + 1;
+    const int64_t seconds = reproduce_scenario_us(state, header, until_us) / US_PER_S + 1;
     print(out, "%s note the damage had happened by now\n", short_duration(seconds * US_PER_S).data);
 }
 
@@ -373,28 +377,28 @@ static struct saved_run describe_saved(const struct trace_header *header,
  * exceeds, and returns true. */
 static bool forbid_split_brain(const struct command_log *self, const struct saved_run *saved,
                                struct settings *settings) {
-    const uint32_t two_leaders = 1u << PROPERTY_S1 | 1u << PROPERTY_S2;
-    if (saved->overlap_us == 0 || (self->broken & two_leaders) != 0)
+    const uint32_t two_leaders = 1u << PROPERTY_ELECTION_SAFETY | 1u << PROPERTY_SINGLE_LEADER;
+    if (saved->overlap_us == 0 || (self->violated & two_leaders) != 0)
         return false;
 
     settings->programs.overlap_us = saved->overlap_us;
-    settings->given |= SETTING_BIT(OVERLAP);
+    settings->specified |= SETTING_BIT(OVERLAP);
     return true;
 }
 
 /* Returns the prefix that turns a row into a comment, or "" if the row can be played again.  A
  * met expectation is written at the time when it was decided, which is too late for one that
  * must last (`for`).  Its text may come from a trace and be anything, so it is parsed first. */
-static const char *comment(const struct recorded *row) {
+static const char *comment_prefix(const struct command_log_entry *row) {
     struct statement statement;
     struct statement_error error;
-    if (row->kind != RECORDED_MET)
-        return row->kind == RECORDED_FAILED ? "# not met: " : "";
+    if (row->kind != LOGGED_MET)
+        return row->kind == LOGGED_FAILED ? "# not met: " : "";
     if (!statement_parse(row->text, strlen(row->text), NODES_MAX, &statement, &error) ||
         statement.kind != STATEMENT_EXPECT)
         return "# no expectation: ";
 
-    return statement.condition.lasting ? "# met: " : "";
+    return statement.condition.is_sustained ? "# met: " : "";
 }
 
 /* Writes the last line of the scenario.  It expects that the largest connected group of running
@@ -402,27 +406,27 @@ static const char *comment(const struct recorded *row) {
 static void write_end(const struct command_log *self, const struct state *state,
                       const struct trace_header *header, FILE *out) {
     const enum quorum_policy policy = header->elect.policy;
-    const struct node_set awake = state_awake(state);
+    const struct node_set awake = state_running(state);
     struct node_set group = SET_EMPTY;
 
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        const struct node_set mutual = set_and(cuts_mutual(&state->cuts, i), awake);
+        const struct node_set mutual = set_intersect(cuts_mutual(&state->cuts, i), awake);
         if (set_has(awake, i) && set_count(mutual) > set_count(group))
             group = mutual;
     }
 
     /* The running nodes stand in for the membership, which only QUORUM_ACTIVE looks at. */
-    const bool quorum =
-        !set_is_empty(group) && quorum_holds(policy, state->elect.nodes, state_live(state), group);
+    const bool quorum = !set_is_empty(group) &&
+                        quorum_reached(policy, state->elect.nodes, state_live(state), group);
     const char *among =
         quorum && !set_equal(group, awake) ? text_temp(" in %s", short_set(group).data) : "";
 
     /* If no quorum is required, the next election may make two leaders of one term.  One is
      * still to come if the group does not acknowledge one leader yet (NODE_NONE). */
-    const bool open =
-        policy == QUORUM_NONE && state_agreed(state, group, state->now_us) == NODE_NONE;
+    const bool is_undecided =
+        policy == QUORUM_NONE && state_agreed_leader(state, group, state->now_us) == NODE_NONE;
     print(out, "%s+0s expect %s%s within %s\n",
-          open ? NOT_BOUND : doubt(self, header, self->count, &state->cuts),
+          is_undecided ? NOT_GUARANTEED : guarantee_prefix(self, header, self->count, &state->cuts),
           quorum ? "agreement" : "no leader", among, deadline(state, 0).data);
 }
 
@@ -430,19 +434,19 @@ void command_log_write(const struct command_log *self, const struct state *state
                        const struct trace_header *header, const char *name, FILE *out) {
     struct settings settings;
     struct text lines = text_local(1200);
-    settings_of_run(header, &settings);
+    settings_from_header(header, &settings);
     text_copy(settings.name, sizeof settings.name, name);
-    settings.given |= SETTING_BIT(NAME);
+    settings.specified |= SETTING_BIT(NAME);
     const struct saved_run saved = describe_saved(header, state);
     const bool has_overlap = forbid_split_brain(self, &saved, &settings);
     settings_print(&settings, &lines);
-    ENSURE(!lines.cut);
+    ENSURE(!lines.truncated);
     print(out, "# Recorded in the dashboard of %s", header->program);
     if (header->scenario[0] != '\0')
         print(out, ", which played %s", header->scenario);
 
     struct text command = text_local(8 * PROGRAM_BYTES);
-    repeat_describe_file(header, "FILE", 0, &command);
+    reproduce_describe_file(header, "FILE", 0, &command);
     print(out, ".\n# Play it again: %s\n", command.data);
     if (has_overlap)
         fputs("# The run had a split brain.  The line `overlap` makes this scenario fail for as "
@@ -454,32 +458,32 @@ void command_log_write(const struct command_log *self, const struct state *state
     fputs("\n", out);
 
     for (int i = 0; i < self->count; i++) {
-        const struct recorded *row = &self->row[i];
-        if (row->kind == RECORDED_OUTCOME || row->kind == RECORDED_STABLE) {
+        const struct command_log_entry *row = &self->row[i];
+        if (row->kind == LOGGED_OUTCOME || row->kind == LOGGED_STABLE) {
             write_outcome(self, i, header, out);
             continue;
         }
 
-        if (row->kind == RECORDED_DAMAGE) {
-            write_damage(row, out);
+        if (row->kind == LOGGED_VIOLATION) {
+            write_violation(row, out);
             continue;
         }
 
-        const int64_t t_us = repeat_scenario_us(state, header, row->t_us);
+        const int64_t t_us = reproduce_scenario_us(state, header, row->t_us);
         struct text text = text_local(500);
-        if (row->kind == RECORDED_COMMAND)
+        if (row->kind == LOGGED_COMMAND)
             roles_print(&row->roles, &row->command, header, &text);
         else
             text_add(&text, row->text);
 
-        ENSURE(!text.cut);
+        ENSURE(!text.truncated);
         print_lines(out, roles_warning(&row->roles, header).line);
-        print(out, "%s%s %s\n", comment(row), short_duration(t_us).data, text.data);
+        print(out, "%s%s %s\n", comment_prefix(row), short_duration(t_us).data, text.data);
     }
 
-    if (self->cut)
+    if (self->is_truncated)
         print(out, "# more was done; only %d lines are kept\n", self->count);
-    write_wait_for_damage(self, state, header, has_overlap, out);
+    write_wait_for_violation(self, state, header, has_overlap, out);
     if (subject_tui_of(header->subject)->describe_saved == NULL)
         write_end(self, state, header, out);
     else if (saved.expects_leader)

@@ -1,5 +1,5 @@
 /* Two worlds side by side: opening, hiding and closing the second run.  The second world gets
- * the same commands as the first, but has some other settings (`over`), such as another quorum
+ * the same commands as the first, but has some other settings (`overrides`), such as another quorum
  * or program. */
 #include "tui/model/compare_mode.h"
 
@@ -16,15 +16,15 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/limits.h"
 
-static struct second_run *hidden; /* owned: a real second cluster that runs on while not shown */
+static struct comparison *hidden; /* owned: a real second cluster that runs on while not shown */
 
-struct second_run *worlds_second(const struct dashboard *d) {
-    return d->second != NULL ? d->second : hidden;
+struct comparison *compare_mode_cluster(const struct dashboard *d) {
+    return d->comparison != NULL ? d->comparison : hidden;
 }
 
-void worlds_close(struct dashboard *d) {
-    second_run_close(worlds_second(d));
-    d->second = NULL;
+void compare_mode_close(struct dashboard *d) {
+    comparison_close(compare_mode_cluster(d));
+    d->comparison = NULL;
     hidden = NULL;
 }
 
@@ -32,87 +32,89 @@ void worlds_close(struct dashboard *d) {
  * happened, so it must be running, and no command may have been given yet. */
 static bool is_too_late(const struct dashboard *d) {
     return d->session->header.subject->runs_in_real_time &&
-           (!d->live || d->paused || d->command_log->count > 0);
+           (!d->is_live || d->is_paused || d->command_log->count > 0);
 }
 
-bool worlds_open(struct dashboard *d, const struct settings *over) {
-    struct err_info why;
+bool compare_mode_open(struct dashboard *d, const struct settings *overrides) {
+    struct err_info error;
     if (is_too_late(d))
-        return answer_refuse(d, "no second cluster: %s",
-                             d->live
-                                 ? "it must start before the first fault; use :restart, then W"
-                                 : "this cluster cannot be simulated; see ringleader run --with");
+        return status_message_error(
+            d, "no second cluster: %s",
+            d->is_live ? "it must start before the first fault; use :restart, then W"
+                       : "this cluster cannot be simulated; see ringleader run --with");
 
-    struct second_run *second = second_run_open(&d->session->header, over, &why);
-    if (second == NULL)
-        return answer_refuse(d, "no second cluster: %s", why.text);
+    struct comparison *comparison = comparison_open(&d->session->header, overrides, &error);
+    if (comparison == NULL)
+        return status_message_error(d, "no second cluster: %s", error.text);
 
-    worlds_close(d);
-    d->second = second;
+    compare_mode_close(d);
+    d->comparison = comparison;
 
-    struct text label = text_local(ANSWER_BYTES);
-    second_run_label(second, RUN_SECOND, &label);
-    answer_with(d, "second cluster: %s; W closes it, :beside chooses another", label.data);
+    struct text label = text_local(STATUS_MESSAGE_BYTES);
+    comparison_label(comparison, COMPARISON_SECOND, &label);
+    status_message_info(d, "second cluster: %s; W closes it, :beside chooses another", label.data);
     return true;
 }
 
-bool worlds_choose(struct dashboard *d, const struct settings *over) {
-    const bool opened = worlds_open(d, over);
+bool compare_mode_choose(struct dashboard *d, const struct settings *overrides) {
+    const bool opened = compare_mode_open(d, overrides);
     if (opened || is_too_late(d))
-        d->next->second = *over;
+        d->next->comparison = *overrides;
     return opened;
 }
 
-/* Returns whether a second world with the settings `over` would be the same as the first.  That
+/* Returns whether a second world with the settings `overrides` would be the same as the first. That
  * happens after a restart with the second world's quorum or program. */
-static bool equals_first(const struct dashboard *d, const struct settings *over) {
-    const struct trace_header *first = &d->session->header;
+static bool equals_main(const struct dashboard *d, const struct settings *overrides) {
+    const struct trace_header *main_header = &d->session->header;
     /* The first run has had no restart.  Only a second world that sets nothing but the program,
      * or nothing but the quorum, is compared. */
-    if (d->next->number == 1 || first->subject->runs_in_real_time)
+    if (d->next->number == 1 || main_header->subject->runs_in_real_time)
         return false;
-    if (over->given == SETTING_BIT(PROGRAM))
-        return text_equal(over->programs.command, first->programs.command);
+    if (overrides->specified == SETTING_BIT(PROGRAM))
+        return text_equal(overrides->programs.command, main_header->programs.command);
 
-    return over->given == SETTING_BIT(QUORUM) && first->subject->has_known_quorum &&
-           over->quorum == first->elect.policy;
+    return overrides->specified == SETTING_BIT(QUORUM) && main_header->subject->has_known_quorum &&
+           overrides->quorum == main_header->elect.policy;
 }
 
-bool worlds_toggle(struct dashboard *d) {
-    const struct trace_header *first = &d->session->header;
-    const struct subject *subject = first->subject;
-    struct second_run *shown = d->second;
-    if (subject->runs_in_real_time && worlds_second(d) != NULL) {
+bool compare_mode_toggle(struct dashboard *d) {
+    const struct trace_header *main_header = &d->session->header;
+    const struct subject *subject = main_header->subject;
+    struct comparison *shown = d->comparison;
+    if (subject->runs_in_real_time && compare_mode_cluster(d) != NULL) {
         /* Hide or show it, for a real cluster could not be restarted. */
-        d->second = hidden;
+        d->comparison = hidden;
         hidden = shown;
         if (shown != NULL)
-            answer_with(d, "the second cluster is hidden but keeps running; :beside off stops it");
+            status_message_info(
+                d, "the second cluster is hidden but keeps running; :beside off stops it");
     } else if (shown != NULL) {
-        worlds_close(d);
-    } else if (d->next->second.given != 0 && !equals_first(d, &d->next->second)) {
-        worlds_open(d, &d->next->second);
+        compare_mode_close(d);
+    } else if (d->next->comparison.specified != 0 && !equals_main(d, &d->next->comparison)) {
+        compare_mode_open(d, &d->next->comparison);
     } else if (subject->runs_in_real_time) {
         return false;
     } else { /* the opposite quorum; next to programs the built-in election */
-        struct settings over;
-        settings_init(&over);
+        struct settings overrides;
+        settings_init(&overrides);
         /* The setting of a program with an empty command means the built-in election.  The
          * opposite of no quorum is a majority of the membership (QUORUM_ACTIVE). */
-        over.given = subject->has_known_quorum ? SETTING_BIT(QUORUM) : SETTING_BIT(PROGRAM);
-        over.quorum = first->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
-        worlds_open(d, &over);
+        overrides.specified =
+            subject->has_known_quorum ? SETTING_BIT(QUORUM) : SETTING_BIT(PROGRAM);
+        overrides.quorum = main_header->elect.policy == QUORUM_NONE ? QUORUM_ACTIVE : QUORUM_NONE;
+        compare_mode_open(d, &overrides);
     }
 
     return true;
 }
 
-const char *worlds_name(int i) {
-    const int programs = gallery_count - GALLERY_HIDDEN;
+const char *compare_mode_program_name(int i) {
+    const int programs = example_program_count - HIDDEN_EXAMPLE_PROGRAMS;
     if (i == 0)
         return "built-in";
     if (i <= programs)
-        return gallery[i - 1].name;
+        return example_programs[i - 1].name;
 
     const struct builtin *entry = catalog_entry(i - 1 - programs);
     return entry != NULL ? entry->name : NULL;

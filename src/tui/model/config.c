@@ -23,7 +23,7 @@ static void read_speed(struct reader *in, uint32_t *permille) {
     if (reader_word(in, "auto"))
         return;
 
-    size_t length = reader_any(in, &word);
+    size_t length = reader_any_word(in, &word);
     if (length > 0 && word[length - 1] == 'x')
         length--;
 
@@ -38,9 +38,9 @@ static void read_speed(struct reader *in, uint32_t *permille) {
     reader_fail_with(in, "expected a speed from 0.01 to 10, or auto");
 }
 
-bool config_parse(const char *line, size_t length, struct choices *out,
+bool config_parse(const char *line, size_t length, struct preferences *out,
                   struct statement_error *error) {
-    struct choices choices = *out;
+    struct preferences preferences = *out;
     struct reader in;
     /* The file has no names of nodes, so their number does not matter. */
     reader_init(&in, line, length, NODES_MAX);
@@ -49,10 +49,10 @@ bool config_parse(const char *line, size_t length, struct choices *out,
         if (theme < 0)
             reader_fail(&in);
         else
-            choices.theme = (enum theme)theme;
+            preferences.theme = (enum theme)theme;
     } else if (reader_word(&in, "speed")) {
-        read_speed(&in, &choices.speed_permille);
-    } else if (reader_more(&in)) {
+        read_speed(&in, &preferences.speed_permille);
+    } else if (reader_has_word(&in)) {
         /* Any other word is a mistake. */
         reader_fail(&in);
     }
@@ -62,34 +62,35 @@ bool config_parse(const char *line, size_t length, struct choices *out,
         return false;
     }
 
-    *out = choices;
+    *out = preferences;
     return true;
 }
 
-void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]) {
-    struct small_file file;
-    struct text message = text_in(wrong, ANSWER_BYTES);
-    struct choices choices = { .theme = THEME_NEUTRAL };
-    small_file_find(&file, "XDG_CONFIG_HOME", "/.config", "config");
-    const char *unreadable = small_file_read(&file), *at = file.bytes;
-    if (unreadable != NULL)
-        text_addf(&message, "cannot read %s: %s", file.path, unreadable);
+void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]) {
+    struct xdg_file file;
+    struct text message = text_init(warning, STATUS_MESSAGE_BYTES);
+    struct preferences preferences = { .theme = THEME_NEUTRAL };
+    xdg_file_find(&file, "XDG_CONFIG_HOME", "/.config", "config");
+    const char *read_error = xdg_file_read(&file), *at = file.bytes;
+    if (read_error != NULL)
+        text_addf(&message, "cannot read %s: %s", file.path, read_error);
 
     for (size_t number = 1, length; at < file.end; number++) {
         struct statement_error error;
         const char *text = text_next_line(&at, file.end, &length);
-        if (!config_parse(text, length, &choices, &error) && message.length == 0)
+        if (!config_parse(text, length, &preferences, &error) && message.length == 0)
             text_addf(&message, "%s:%zu:%u: %s", file.path, number, error.column, error.message);
     }
 
     /* The default theme does not count as a choice.  A speed of 0 is automatic. */
-    if (!options->has_theme && choices.theme != THEME_NEUTRAL) { /* else the display's applies */
+    if (!options->has_theme &&
+        preferences.theme != THEME_NEUTRAL) { /* else the display's applies */
         options->has_theme = true;
-        options->theme = choices.theme;
+        options->theme = preferences.theme;
     }
 
     if (!options->has_speed) {
         options->has_speed = true;
-        options->speed_permille = choices.speed_permille;
+        options->speed_permille = preferences.speed_permille;
     }
 }

@@ -14,14 +14,14 @@
 
 #pragma once
 
-struct choices {
+struct preferences {
     enum theme theme;
     uint32_t speed_permille; /* of the cluster's clock; 0: automatic */
 };
 
 /* Applies one line, without its line break.  False: *out is unchanged, and *error says why. */
-bool config_parse(const char *line, size_t length, struct choices *out,
+bool config_parse(const char *line, size_t length, struct preferences *out,
                   struct statement_error *error);
-/* Fills in the options that are not given from every valid line.  `wrong` gets the first mistake as
- * "FILE:LINE:COLUMN: ...", or "". */
-void config_read(struct tui_options *options, char wrong[ANSWER_BYTES]);
+/* Fills in the options that are not given from every valid line.  `warning` gets the first mistake
+ * as "FILE:LINE:COLUMN: ...", or "". */
+void config_read(struct tui_options *options, char warning[STATUS_MESSAGE_BYTES]);

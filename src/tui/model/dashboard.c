@@ -8,55 +8,55 @@
 #include "tui/model/playhead.h"
 #include "tui/subject_tui.h"
 
-const char *dashboard_why_not_act(const struct dashboard *d) {
-    if (d->readonly)
+const char *dashboard_readonly_reason(const struct dashboard *d) {
+    if (d->is_readonly)
         return "--readonly: keys that act on the cluster do nothing";
-    if (!d->live)
+    if (!d->is_live)
         return "this is a recording: it can be looked at, but not changed";
-    if (!d->ended)
+    if (!d->has_ended)
         return NULL;
 
     return d->can_quit ? "the run is over: q quits" : "the run is over: :restart starts again";
 }
 
 bool dashboard_has_logs(const struct dashboard *d) {
-    return subject_node_look(d->view->state, d->selected, d->now_us).log_name != NULL;
+    return subject_node_appearance(d->view->state, d->selected, d->now_us).log_name != NULL;
 }
 
 bool dashboard_may_act(struct dashboard *d) {
     /* Refuse an action whose effect the user could not see: the last frame showed no ring.  */
-    const char *why_not =
-        d->too_small ? "not done: the window is too small" : dashboard_why_not_act(d);
-    return why_not == NULL || answer_refuse(d, "%s", why_not);
+    const char *reason =
+        d->is_too_small ? "not done: the window is too small" : dashboard_readonly_reason(d);
+    return reason == NULL || status_message_error(d, "%s", reason);
 }
 
 int64_t dashboard_newest_us(const struct dashboard *d) {
-    const int64_t newest = d->live ? d->present_us : d->playhead->last_us;
+    const int64_t newest = d->is_live ? d->present_us : d->playhead->last_us;
     return time_max(newest, d->now_us);
 }
 
 size_t dashboard_shown_events(const struct dashboard *d) {
     const struct playhead *playhead = d->playhead;
-    return playhead->past ? playhead->folded : playhead->history.count;
+    return playhead->is_past ? playhead->event_count : playhead->history.count;
 }
 
 void dashboard_update_view(struct dashboard *d) {
-    d->view = d->playhead->past ? playhead_view(d->playhead) : dashboard_present(d);
-    d->now_us = d->playhead->past ? d->playhead->t_us : d->present_us;
+    d->view = d->playhead->is_past ? playhead_view(d->playhead) : dashboard_present(d);
+    d->now_us = d->playhead->is_past ? d->playhead->t_us : d->present_us;
 }
 
-bool dashboard_lesson_page(const struct dashboard *d, struct player_page *out) {
+bool dashboard_lesson_page(const struct dashboard *d, struct runner_page *out) {
     return dashboard_scenario_step(d, out) && out->line_count > 0;
 }
 
 bool dashboard_shows_lesson(const struct dashboard *d) {
-    struct player_page page;
+    struct runner_page page;
     return dashboard_lesson_page(d, &page);
 }
 
 void dashboard_end_by_signal(struct dashboard *d, int signal) {
     if (signal == 0)
         return;
-    d->over = true;
-    d->code = EXIT_SIGNAL_BASE + signal;
+    d->should_exit = true;
+    d->exit_code = EXIT_SIGNAL_BASE + signal;
 }

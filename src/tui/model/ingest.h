@@ -6,7 +6,7 @@
 struct dashboard;
 
 /* Takes what has happened, as much as one turn of the loop allows. */
-void intake_events(struct dashboard *d);
+void ingest_events(struct dashboard *d);
 /* Lets the second world follow the first; call it before each frame.  False: it has not caught up
  * yet. */
-bool intake_second_world(struct dashboard *d);
+bool ingest_comparison(struct dashboard *d);

@@ -39,7 +39,7 @@ static struct {
         int lines;
         uint8_t nodes, selected;
         uint32_t speed_permille;
-        struct lesson_look look;
+        struct lesson_view view;
     } checkpoint;
 } journal;
 
@@ -50,8 +50,8 @@ static bool append(const struct dashboard *d, struct journal_entry entry) {
     if (journal.count == ENTRIES_MAX)
         return false;
 
-    entry.line = d->session->player.index;
-    entry.delay_us = d->present_us - d->session->player.done_us;
+    entry.line = d->session->runner.index;
+    entry.delay_us = d->present_us - d->session->runner.done_us;
     entry.t_us = d->present_us;
     journal.entry[journal.count++] = entry;
     return true;
@@ -68,18 +68,18 @@ void journal_add_command(const struct dashboard *d, const struct command *comman
 void journal_add_checkpoint(const struct dashboard *d) {
     const bool added = append(d, (struct journal_entry){ .kind = JOURNAL_CHECKPOINT });
     journal.checkpoint.count = added ? journal.count : 0;
-    journal.checkpoint.lines = d->session->player.count;
+    journal.checkpoint.lines = d->session->runner.count;
     journal.checkpoint.nodes = d->view->nodes;
     journal.checkpoint.selected = d->selected;
     journal.checkpoint.speed_permille = d->speed_permille;
-    journal.checkpoint.look = d->lesson.look;
+    journal.checkpoint.view = d->lesson.view;
 }
 
 /* ---- replaying -------------------------------------------------------------------------- */
 
 bool journal_can_replay(const struct dashboard *d) {
     const struct trace_header *header = &d->session->header;
-    return journal.checkpoint.count > 0 && d->played.scenario == NULL &&
+    return journal.checkpoint.count > 0 && d->started.scenario == NULL &&
            (header->engine == ENGINE_SIM || header->subject->has_known_rules);
 }
 
@@ -89,7 +89,7 @@ void journal_request_replay(void) {
 
 void journal_begin_run(const struct dashboard *d) {
     /* The lesson's file has been read again, and may have been edited. */
-    const bool matches = journal.checkpoint.lines == d->session->player.count &&
+    const bool matches = journal.checkpoint.lines == d->session->runner.count &&
                          journal.checkpoint.nodes == d->view->nodes;
     journal.mode = journal.mode == REPLAY_REQUESTED && matches ? REPLAYING : RECORDING;
     journal.count = 0;
@@ -100,25 +100,25 @@ bool journal_is_replaying(void) {
 }
 
 bool journal_replay_step(struct dashboard *d, int64_t *until_us) {
-    struct player *player = &d->session->player;
-    struct player_page page;
+    struct runner *runner = &d->session->runner;
+    struct runner_page page;
     if (journal.count == journal.checkpoint.count || !dashboard_scenario_step(d, &page))
         return false;
 
     /* While the lesson advances by itself, take small steps, so as not to run past a page that
      * stops the clock. */
     struct journal_entry *entry = &journal.entry[journal.count];
-    const int64_t now_us = d->present_us, due_us = player->done_us + entry->delay_us;
+    const int64_t now_us = d->present_us, due_us = runner->done_us + entry->delay_us;
     *until_us = time_min(now_us + US_PER_MS, now_us < entry->t_us ? entry->t_us : TIME_NEVER);
-    if (player->index < entry->line)
+    if (runner->index < entry->line)
         return now_us < entry->t_us + timers_recovery_us(&d->session->header.elect.timers);
-    if (player->index == entry->line && now_us < due_us) {
-        *until_us = page.by_itself ? time_min(*until_us, due_us) : due_us;
+    if (runner->index == entry->line && now_us < due_us) {
+        *until_us = page.is_automatic ? time_min(*until_us, due_us) : due_us;
         return true;
     }
 
-    if (entry->kind == JOURNAL_KEY && player->index == entry->line)
-        (void)player_key(player, entry->key.data);
+    if (entry->kind == JOURNAL_KEY && runner->index == entry->line)
+        (void)runner_on_key(runner, entry->key.data);
     else if (entry->kind == JOURNAL_COMMAND)
         engine_submit(&d->session->engine, &entry->command, 1);
 
@@ -135,6 +135,6 @@ bool journal_end_replay(struct dashboard *d) {
 
     d->selected = journal.checkpoint.selected;
     d->speed_permille = journal.checkpoint.speed_permille;
-    d->lesson.look = journal.checkpoint.look;
+    d->lesson.view = journal.checkpoint.view;
     return true;
 }

@@ -31,7 +31,7 @@
 #include "tui/tui_options.h"
 
 /* The settings that say what the nodes run. */
-#define SETTINGS_OF_NODES (SETTING_BIT(PROGRAM) | SETTINGS_OF_PROGRAMS | SETTINGS_OF_SUBJECTS)
+#define SETTINGS_OF_NODES (SETTING_BIT(PROGRAM) | SETTINGS_PROGRAMS_ONLY | SETTINGS_CUSTOM_MASK)
 
 /* ---- settings --------------------------------------------------------------------------- */
 
@@ -46,7 +46,7 @@ static struct settings with_visible_hops(const struct settings *given,
     if (scenario != NULL)
         all = scenario->header;
     settings_override(&all, given);
-    if (settings_have(&all, SETTING_HOP) || !subject_meant(&all)->has_known_rules)
+    if (settings_have(&all, SETTING_HOP) || !subject_select(&all)->has_known_rules)
         return out;
 
     /* A larger ring gets shorter hops, since a round takes one for each node.  If no hop above 1
@@ -60,10 +60,10 @@ static struct settings with_visible_hops(const struct settings *given,
             timers.heartbeat_us = timers_derive(all.nodes, QUORUM_NONE, &timers).ring_us;
 
         const struct timers derived = timers_derive(all.nodes, all.quorum, &timers);
-        if (!all.unsafe && timers_broken(&derived) != INEQUALITY_COUNT)
+        if (!all.unsafe && timers_first_violation(&derived) != INEQUALITY_COUNT)
             continue;
 
-        out.given |= SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT);
+        out.specified |= SETTING_BIT(HOP) | SETTING_BIT(HEARTBEAT);
         out.timers.hop_us = hop_us;
         out.timers.heartbeat_us = timers.heartbeat_us;
         break;
@@ -75,125 +75,127 @@ static struct settings with_visible_hops(const struct settings *given,
 /* Adapts the settings that are kept from the last run to a scenario from the library.  Its own
  * seed and engine win.  The user's program plays it, unless it is written for other nodes.  A
  * built-in scenario (`builtin` is not NULL) gets the majority quorum that the course teaches. */
-static void fit_to_library(struct settings *settings, const struct scenario *scenario,
-                           const struct builtin *builtin) {
-    const struct settings *own = &scenario->header;
+static void adapt_to_example(struct settings *settings, const struct scenario *scenario,
+                             const struct builtin *builtin) {
+    const struct settings *header = &scenario->header;
     /* A stand-in for a run of the user's subject, with as many nodes as possible, so that only its
      * kind can make a line unsuitable. */
-    struct trace_header run = { .subject = subject_meant(settings), .elect.nodes = NODES_MAX };
+    struct trace_header run = { .subject = subject_select(settings), .elect.nodes = NODES_MAX };
     const struct subject_tui *tui = subject_tui_of(run.subject);
     if (tui->assume_setup != NULL)
         tui->assume_setup(&run);
 
     /* Lessons, and scenarios that name a program or a second world, are written for their own
      * nodes. */
-    const bool has_own_nodes =
-        builtin != NULL && (builtin - builtins < course_count() ||
-                            settings_have(own, SETTING_PROGRAM) || scenario->beside_line > 0);
+    const bool has_own_nodes = builtin != NULL && (builtin - builtins < lesson_count() ||
+                                                   settings_have(header, SETTING_PROGRAM) ||
+                                                   scenario->comparison_line > 0);
     struct statement_error error;
-    settings->given &= ~(own->given & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));
+    settings->specified &= ~(header->specified & (SETTING_BIT(SEED) | SETTING_BIT(ENGINE)));
 
-    if (has_own_nodes || scenario_suits(scenario, &run, &error, 1) > 0) {
-        settings->given &= ~SETTINGS_OF_NODES;
+    if (has_own_nodes || scenario_validate(scenario, &run, &error, 1) > 0) {
+        settings->specified &= ~SETTINGS_OF_NODES;
         settings->programs = (struct programs){ 0 };
     }
 
     /* The majority is only for the built-in election, and only if the scenario sets no quorum. */
-    if (builtin == NULL || settings_have(own, SETTING_QUORUM) || settings_have_command(own) ||
+    if (builtin == NULL || settings_have(header, SETTING_QUORUM) || settings_have_command(header) ||
         settings_have_command(settings))
         return;
 
     settings->quorum = QUORUM_MAJORITY;
-    settings->given |= SETTING_BIT(QUORUM);
+    settings->specified |= SETTING_BIT(QUORUM);
 }
 
 /* ---- preparing a run -------------------------------------------------------------------- */
 
-const char *next_source(const struct next_run *self) {
-    if (self->typed[0] != '\0')
-        return self->typed;
-    return self->given->source_count > 0 ? self->given->sources[0] : NULL;
+const char *next_run_source(const struct next_run *self) {
+    if (self->scenario_name[0] != '\0')
+        return self->scenario_name;
+    return self->command_line->source_count > 0 ? self->command_line->sources[0] : NULL;
 }
 
 /* Loads the chosen scenario, and makes the run's header and the settings of its second world.
  * Returns false if anything is wrong; self->wrong then says what. */
 static bool prepare(struct next_run *self) {
-    struct diagnostics *wrong = &self->wrong;
-    const char *source = next_source(self), *written = self->given->scenario_text;
+    struct diagnostics *diagnostics = &self->diagnostics;
+    const char *source = next_run_source(self), *inline_text = self->command_line->scenario_text;
     const struct builtin *builtin = source != NULL ? builtin_find(source) : NULL;
     struct scenario *scenario = NULL;
     /* A name from the library means the built-in scenario even if a file has that name. */
-    if (builtin != NULL && self->from_library)
-        scenario = setup_load_builtin(source, wrong);
+    if (builtin != NULL && self->is_from_examples)
+        scenario = setup_load_builtin(source, diagnostics);
     else if (source != NULL)
-        scenario = setup_load(source, wrong);
-    else if (written != NULL)
-        scenario = setup_load_written(written, wrong);
+        scenario = setup_load(source, diagnostics);
+    else if (inline_text != NULL)
+        scenario = setup_load_inline(inline_text, diagnostics);
 
     self->scenario = scenario;
     /* From here on `source` only names the scenario in messages, and is NULL if there is none. */
-    if (source == NULL && written != NULL)
-        source = WRITTEN_SOURCE;
+    if (source == NULL && inline_text != NULL)
+        source = INLINE_SCENARIO_SOURCE;
     if (source != NULL && scenario == NULL)
         return false;
 
     /* A restart keeps the settings that were fitted when the scenario was opened. */
-    if (scenario != NULL && self->from_library && !self->again)
-        fit_to_library(&self->options.settings, scenario, builtin);
+    if (scenario != NULL && self->is_from_examples && !self->is_restart)
+        adapt_to_example(&self->options.settings, scenario, builtin);
     const struct settings settings = with_visible_hops(&self->options.settings, scenario);
-    if (!setup_header(&settings, scenario, source, &self->header, wrong))
+    if (!setup_header(&settings, scenario, source, &self->header, diagnostics))
         return false;
 
     /* --at names a moment of the first run, and only the simulator comes to the same moment
      * again. */
-    if (self->number == 1 && self->given->has_at) {
+    if (self->number == 1 && self->command_line->has_at) {
         self->header.engine = ENGINE_SIM;
         if (self->header.subject->runs_in_real_time ||
             (settings_have(&settings, SETTING_ENGINE) && settings.engine != ENGINE_SIM))
-            diagnostics_add(wrong, EXIT_USAGE, 0, 0,
+            diagnostics_add(diagnostics, EXIT_USAGE, 0, 0,
                             "--at needs the simulator: not --engine threads, and no real cluster");
     }
 
-    if (self->header.engine != ENGINE_SIM && sys_why_no_threads() != NULL)
-        diagnostics_add(wrong, EXIT_USAGE, 0, 0, sys_why_no_threads());
+    if (self->header.engine != ENGINE_SIM && sys_threads_unavailable_reason() != NULL)
+        diagnostics_add(diagnostics, EXIT_USAGE, 0, 0, sys_threads_unavailable_reason());
 
     /* A scenario may ask for a second world, unless the user has decided about that. */
-    if (scenario != NULL && scenario->beside_line > 0 && !self->again && !self->two_worlds) {
+    if (scenario != NULL && scenario->comparison_line > 0 && !self->is_restart &&
+        !self->has_comparison) {
         struct statement_error error;
         struct trace_header header;
-        struct err_info why;
-        self->two_worlds = second_run_parse(&self->second, scenario->beside, &error);
+        struct err_info comparison_error;
+        self->has_comparison = comparison_parse(&self->comparison, scenario->comparison, &error);
         /* Make the second world's header only to find mistakes now. */
-        struct settings over = self->second;
-        if (wrong->exit == EXIT_HOLDS && !second_run_header(&self->header, &over, &header, &why))
-            diagnostics_add(wrong, EXIT_USAGE, scenario->beside_line, scenario->beside_column,
-                            why.text);
+        struct settings overrides = self->comparison;
+        if (diagnostics->exit == EXIT_PASS &&
+            !comparison_make_header(&self->header, &overrides, &header, &comparison_error))
+            diagnostics_add(diagnostics, EXIT_USAGE, scenario->comparison_line,
+                            scenario->comparison_column, comparison_error.text);
     }
 
-    return wrong->exit == EXIT_HOLDS;
+    return diagnostics->exit == EXIT_PASS;
 }
 
 /* Makes the scenario `name` the only one in this run's options. */
 static void choose_name(struct next_run *self, const char *name) {
-    text_copy(self->typed, sizeof self->typed, name);
+    text_copy(self->scenario_name, sizeof self->scenario_name, name);
     /* `sources` is an array of pointers, and `operand` serves as its one element. */
-    self->operand = self->typed;
+    self->operand = self->scenario_name;
     self->options.sources = &self->operand;
     self->options.source_count = 1;
 }
 
 /* Chooses the scenario `name` from the library.  Of the user's settings it keeps only the seed,
  * the engine and the program, if one was chosen. */
-static void choose_from_library(struct next_run *self, const char *name) {
+static void choose_example(struct next_run *self, const char *name) {
     struct settings kept = self->chosen;
-    kept.given &= SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
-                  (settings_have_command(&kept) ? SETTINGS_OF_NODES : 0);
+    kept.specified &= SETTING_BIT(SEED) | SETTING_BIT(ENGINE) |
+                      (settings_have_command(&kept) ? SETTINGS_OF_NODES : 0);
     settings_init(&self->options.settings);
     settings_override(&self->options.settings, &kept);
-    settings_init(&self->second);
-    self->again = false;
-    self->two_worlds = false;
-    self->from_library = true;
+    settings_init(&self->comparison);
+    self->is_restart = false;
+    self->has_comparison = false;
+    self->is_from_examples = true;
     choose_name(self, name);
 }
 
@@ -209,28 +211,28 @@ static enum err open_log_folder(struct next_run *self, struct err_info *info) {
     return log_folder_open(logs, name.data, &self->header, info);
 }
 
-int next_first(struct next_run *self, const struct tui_options *given) {
+int next_run_first(struct next_run *self, const struct tui_options *command_line) {
     struct statement_error error;
     struct err_info info;
     *self = (struct next_run){
-        .given = given,
-        .options = *given,
+        .command_line = command_line,
+        .options = *command_line,
         .number = 1,
-        .chosen = given->settings,
-        .two_worlds = given->beside != NULL,
+        .chosen = command_line->settings,
+        .has_comparison = command_line->compare != NULL,
     };
-    settings_init(&self->second);
-    if (self->two_worlds && !second_run_parse(&self->second, given->beside, &error))
-        return setup_refuse("--beside `%.100s`: %s", given->beside, error.message);
+    settings_init(&self->comparison);
+    if (self->has_comparison && !comparison_parse(&self->comparison, command_line->compare, &error))
+        return setup_usage_error("--beside `%.100s`: %s", command_line->compare, error.message);
     /* A recording has its own header, so there is no run to prepare. */
-    if (given->recorded)
-        return EXIT_HOLDS;
+    if (command_line->is_replay)
+        return EXIT_PASS;
 
-    if (given->begins_course)
-        choose_from_library(self, progress_lesson_to_begin());
+    if (command_line->begins_course)
+        choose_example(self, progress_lesson_to_begin());
 
     if (!prepare(self))
-        return diagnostics_print(&self->wrong);
+        return diagnostics_print(&self->diagnostics);
 
     return exit_code_report(open_log_folder(self, &info), &info);
 }
@@ -250,89 +252,92 @@ static const char *number_output(const struct next_run *self, const char *name, 
 /* Tries everything about the chosen run that can fail, and only then ends the run that is shown
  * and returns true.  On a failure it restores d->next to *before, answers why, and returns
  * false. */
-static bool begin(struct dashboard *d, const struct next_run *before) {
+static bool start_run(struct dashboard *d, const struct next_run *before) {
     struct next_run *next = d->next;
-    struct err_info why;
+    struct err_info error;
     next->number++;
     next->options.trace =
-        number_output(next, next->given->trace, text_in(next->trace, sizeof next->trace));
+        number_output(next, next->command_line->trace, text_init(next->trace, sizeof next->trace));
 
-    bool good = prepare(next);
-    why = next->wrong.first;
-    if (good && subject_session_of(next->header.subject)->open_logs != NULL)
-        good = open_log_folder(next, &why) == ERR_NONE;
+    bool is_ok = prepare(next);
+    error = next->diagnostics.first;
+    if (is_ok && subject_session_of(next->header.subject)->open_logs != NULL)
+        is_ok = open_log_folder(next, &error) == ERR_NONE;
     /* Open and close the trace's file now, only to learn whether it may be written. */
-    if (good && next->options.trace != NULL) {
+    if (is_ok && next->options.trace != NULL) {
         FILE *file = output_open(tui_options_overwrite_policy(&next->options), next->trace,
-                                 OUTPUT_TRACE, &why);
-        good = file != NULL && output_close(file, next->trace, &why) == ERR_NONE;
+                                 OUTPUT_TRACE, &error);
+        is_ok = file != NULL && output_close(file, next->trace, &error) == ERR_NONE;
     }
 
-    if (good) {
-        next->begins = true;
-        d->over = true;
+    if (is_ok) {
+        next->is_starting = true;
+        d->should_exit = true;
         return true;
     }
 
     free(next->scenario);
     *next = *before;
-    return answer_refuse(d, "%s", why.text);
+    return status_message_error(d, "%s", error.text);
 }
 
 /* Returns whether this run may be replaced by another, and answers why if not.  It may not when
  * a trace is replayed, or under --readonly. */
-static bool may_begin(struct dashboard *d) {
-    if (d->next->given->recorded)
-        return answer_refuse(d, "this is a recording: ringleader SCENARIO");
+static bool may_replace_run(struct dashboard *d) {
+    if (d->next->command_line->is_replay)
+        return status_message_error(d, "this is a recording: ringleader SCENARIO");
     /* Under --readonly, dashboard_may_act() words the refusal. */
-    return !d->readonly || dashboard_may_act(d);
+    return !d->is_readonly || dashboard_may_act(d);
 }
 
-bool next_open(struct dashboard *d, const char *name) {
-    if (!may_begin(d) || !library_check_name(d, name))
+bool next_run_open(struct dashboard *d, const char *name) {
+    if (!may_replace_run(d) || !scenario_control_check_name(d, name))
         return false;
     const struct next_run before = *d->next;
-    choose_from_library(d->next, name);
-    return begin(d, &before);
+    choose_example(d->next, name);
+    return start_run(d, &before);
 }
 
-bool next_again(struct dashboard *d, const struct settings *over) {
+bool next_run_restart(struct dashboard *d, const struct settings *overrides) {
     struct next_run *next = d->next;
     /* `played` keeps its scenario after that has ended, so ask whether one still plays. */
-    const bool plays = d->played.scenario != NULL && dashboard_plays_scenario(d);
-    if (!may_begin(d))
+    const bool is_running_scenario =
+        d->started.scenario != NULL && dashboard_is_running_scenario(d);
+    if (!may_replace_run(d))
         return false;
-    if (!plays && next_source(next) != NULL && text_equal(next_source(next), "-"))
-        return answer_refuse(d, "the scenario came from stdin: it cannot be read again");
+    if (!is_running_scenario && next_run_source(next) != NULL &&
+        text_equal(next_run_source(next), "-"))
+        return status_message_error(d, "the scenario came from stdin: it cannot be read again");
 
     const struct next_run before = *next;
     struct settings *settings = &next->options.settings;
-    const bool other_nodes = over != NULL && settings_have(over, SETTING_PROGRAM);
+    const bool changes_program = overrides != NULL && settings_have(overrides, SETTING_PROGRAM);
     settings->seed = d->session->header.seed;
-    settings->given |= SETTING_BIT(SEED);
+    settings->specified |= SETTING_BIT(SEED);
 
     /* A subject's own settings do not apply to the built-in election or to the gallery. */
-    if (other_nodes &&
-        (!settings_have_command(over) || gallery_find(over->programs.command) != NULL))
-        settings->given &= ~SETTINGS_OF_SUBJECTS;
-    if (over != NULL)
-        settings_override(settings, over);
-    if (other_nodes)
-        settings->given &= over->given | settings_taken_by(subject_meant(settings));
+    if (changes_program && (!settings_have_command(overrides) ||
+                            example_program_find(overrides->programs.command) != NULL))
+        settings->specified &= ~SETTINGS_CUSTOM_MASK;
+    if (overrides != NULL)
+        settings_override(settings, overrides);
+    if (changes_program)
+        settings->specified &=
+            overrides->specified | settings_supported_by(subject_select(settings));
 
     /* Scenarios that are opened from the library later run this program, too. */
-    if (other_nodes) {
+    if (changes_program) {
         next->chosen.programs = settings->programs;
-        next->chosen.given &= ~SETTINGS_OF_NODES;
-        next->chosen.given |= settings->given & SETTINGS_OF_NODES;
+        next->chosen.specified &= ~SETTINGS_OF_NODES;
+        next->chosen.specified |= settings->specified & SETTINGS_OF_NODES;
     }
 
-    next->again = true;
-    next->two_worlds = d->second != NULL;
-    if (next->two_worlds)
-        next->second = d->second->over;
-    if (plays)
-        choose_name(next, d->played.name);
+    next->is_restart = true;
+    next->has_comparison = d->comparison != NULL;
+    if (next->has_comparison)
+        next->comparison = d->comparison->overrides;
+    if (is_running_scenario)
+        choose_name(next, d->started.name);
 
-    return begin(d, &before);
+    return start_run(d, &before);
 }

@@ -12,7 +12,7 @@
 #include "core/trace/state.h"
 #include "core/trace/subject.h"
 
-enum { NORMAL = 1000, HURRIED = 2000 }; /* permille of real time */
+enum { NORMAL = 1000, DOUBLE_SPEED = 2000 }; /* permille of real time */
 
 /* Returns whether a pre-vote that `node` begins at begin_us is worth slowing down for.  It is
  * not while the nodes that it reaches have a leader, nor once the last disturbance is longer ago
@@ -23,11 +23,11 @@ static bool is_worth_showing(const struct state *state, uint8_t node, int64_t be
     const struct timers *timers = &state->elect.timers;
     const struct node_set leaders = state_leaders(state, now_us);
     const struct node_set reached = state_component(state, node);
-    if (!set_is_empty(set_and(leaders, reached)))
+    if (!set_is_empty(set_intersect(leaders, reached)))
         return false;
 
     /* A node that joins the membership may complete the quorum. */
-    if (state_is_quorum(state, reached) || !set_is_empty(set_and(state->joining, reached)))
+    if (state_is_quorum(state, reached) || !set_is_empty(set_intersect(state->joining, reached)))
         return begin_us <= time_plus(state->disturbed_us, timers_recovery_us(timers));
 
     /* A message counts as lost after hop_timeout_us; allow for two.  The first attempt is the
@@ -43,12 +43,12 @@ static bool is_election(const struct state *state, int64_t now_us) {
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const enum node_status status = state_status(state, i, now_us);
         if ((status == STATUS_PRE_CANDIDATE || status == STATUS_CANDIDATE) &&
-            is_worth_showing(state, i, state->node[i].tried_us, now_us))
+            is_worth_showing(state, i, state->node[i].last_attempt_us, now_us))
             return true;
     }
 
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct state_flight *flight = &state->flight[i];
+    for (int i = 0; i < state->in_flight_count; i++) {
+        const struct state_message *flight = &state->in_flight[i];
         /* Skip a message that has arrived, or that has no node as its origin. */
         if (flight->due_us <= now_us || flight->origin >= state->elect.nodes)
             continue;
@@ -59,10 +59,10 @@ static bool is_election(const struct state *state, int64_t now_us) {
         if (flight->message == MESSAGE_PRE_VOTE &&
             is_worth_showing(state, flight->origin, flight->sent_us, now_us))
             return true;
-        /* This heartbeat left (left_us) before its origin became the leader: it is the winning
-         * one. */
+        /* This heartbeat left (origin_sent_us) before its origin became the leader: it is the
+         * winning one. */
         if (flight->message == MESSAGE_HEARTBEAT && origin->role == ROLE_LEADER &&
-            flight->left_us < origin->changed_us)
+            flight->origin_sent_us < origin->changed_us)
             return true;
     }
 
@@ -72,7 +72,7 @@ static bool is_election(const struct state *state, int64_t now_us) {
 /* Returns when the next follower will begin a pre-vote worth showing, judging by when its vote
  * ends; TIME_NEVER if none will.  One whose time came while it was paused or down does so at once.
  * One that has let its time pass by more than a hop has other reasons, and is left out. */
-static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
+static int64_t next_pre_vote_us(const struct state *state, int64_t now_us) {
     int64_t next_us = TIME_NEVER;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
         const struct state_node *node = &state->node[i];
@@ -93,19 +93,20 @@ static int64_t next_candidacy_us(const struct state *state, int64_t now_us) {
  * due.  It is `slow` while a candidate's messages or a new leader's first ones are in flight,
  * WAITING_FACTOR times that while a node reaches no leader (but not for ever), and else normal. */
 static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uint32_t slow) {
-    enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, CUT_OFF_US = 600000 };
-    /* Waiting is shown for NO_LEADER_US if nobody leads, and for CUT_OFF_US if only some nodes miss
-     * the leader. */
+    enum { WAITING_FACTOR = 8, NO_LEADER_US = 3000000, UNREACHABLE_LEADER_US = 600000 };
+    /* Waiting is shown for NO_LEADER_US if nobody leads, and for UNREACHABLE_LEADER_US if only some
+     * nodes miss the leader. */
     const struct availability now = state_availability(state, now_us);
-    const int64_t until_us = time_plus(time_max(now.since_us, state->disturbed_us),
-                                       set_is_empty(now.leaders) ? NO_LEADER_US : CUT_OFF_US);
+    const int64_t until_us =
+        time_plus(time_max(now.since_us, state->disturbed_us),
+                  set_is_empty(now.leaders) ? NO_LEADER_US : UNREACHABLE_LEADER_US);
     bool waiting = false;
     for (uint8_t i = 0; i < state->elect.nodes && now_us <= until_us; i++)
-        waiting |= set_has(state_awake(state), i) &&
-                   set_is_empty(set_and(now.leaders, state_component(state, i)));
+        waiting |= set_has(state_running(state), i) &&
+                   set_is_empty(set_intersect(now.leaders, state_component(state, i)));
 
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct state_flight *flight = &state->flight[i];
+    for (int i = 0; i < state->in_flight_count; i++) {
+        const struct state_message *flight = &state->in_flight[i];
         if (flight->due_us <= now_us || flight->from >= state->elect.nodes)
             continue;
 
@@ -121,7 +122,8 @@ static uint32_t speed_of_programs(const struct state *state, int64_t now_us, uin
     return waiting && WAITING_FACTOR * slow < NORMAL ? WAITING_FACTOR * slow : NORMAL;
 }
 
-struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int64_t shown_us) {
+struct pace pace_of(const struct state *state, int64_t now_us, bool may_speed_up,
+                    int64_t shown_us) {
     const int64_t hop_us = state->elect.timers.hop_us;
     /* The lowest speed is meant for the usual PACE_HOP_US, and falls if hops are to take longer. */
     const int64_t slowest = (int64_t)SPEED_MIN_PERMILLE * PACE_HOP_US / shown_us;
@@ -136,7 +138,7 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
     if (!state->subject->has_known_rules || state->events == 0 || is_election(state, now_us))
         return pace;
 
-    const int64_t next_us = next_candidacy_us(state, now_us);
+    const int64_t next_us = next_pre_vote_us(state, now_us);
     if (next_us != TIME_NEVER)
         pace.change_us = next_us - hop_us;
     if (pace.change_us <= now_us)
@@ -144,12 +146,12 @@ struct pace pace_of(const struct state *state, int64_t now_us, bool hurries, int
 
     /* The wait is measured from the last event (state->now_us) rather than from now_us, so that
      * a long one stays long up to its end. */
-    bool idle = hurries && next_us != TIME_NEVER &&
+    bool idle = may_speed_up && next_us != TIME_NEVER &&
                 pace.change_us - state->now_us >= PACE_WAIT_US &&
                 set_is_empty(state_leaders(state, now_us));
-    for (int i = 0; i < state->flight_count; i++)
-        idle &= state->flight[i].due_us <= now_us;
+    for (int i = 0; i < state->in_flight_count; i++)
+        idle &= state->in_flight[i].due_us <= now_us;
 
-    pace.permille = idle ? HURRIED : NORMAL;
+    pace.permille = idle ? DOUBLE_SPEED : NORMAL;
     return pace;
 }

@@ -21,8 +21,8 @@
 #include "tui/subject_tui.h"
 
 enum {
-    SHOWN_US = 600000, /* real time for which a new leader can be seen before it is hit */
-    PATIENCE_S = 90,   /* cluster time; a failover in real time may take a minute */
+    SHOWN_US = 600000,     /* real time for which a new leader can be seen before it is hit */
+    LEADER_TIMEOUT_S = 90, /* cluster time; a failover in real time may take a minute */
 };
 
 /* Returns the leader that a fault can hit now, or NODE_NONE. */
@@ -33,34 +33,35 @@ static uint8_t ready_leader(const struct dashboard *d) {
 
 /* Can a leader still be elected if nothing is repaired?  If the quorum is unknown, one running
  * node may be enough. */
-static bool leader_can_come(const struct dashboard *d) {
+static bool can_elect_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
     if (!situation_has_started(state))
         return true;
-    if (set_is_empty(state_awake(state)))
+    if (set_is_empty(state_running(state)))
         return false;
 
     const struct subject_tui *tui = subject_tui_of(state->subject);
-    if (tui->aim != NULL)
-        return tui->aim(state, d->now_us, d->selected).leader_can_come;
+    if (tui->choose_targets != NULL)
+        return tui->choose_targets(state, d->now_us, d->selected).can_elect_leader;
     if (!state->subject->has_known_quorum)
         return true;
 
-    return state_is_quorum(state, state_connected(state)) || state_quorum_is_coming(state);
+    return state_is_quorum(state, state_connected(state)) || state_quorum_is_pending(state);
 }
 
 /* Does the screen show the present of a cluster on which the user acts freely? */
-static bool is_free_play(const struct dashboard *d) {
-    return !d->playhead->past && !dashboard_shows_lesson(d) && dashboard_why_not_act(d) == NULL;
+static bool is_interactive(const struct dashboard *d) {
+    return !d->playhead->is_past && !dashboard_shows_lesson(d) &&
+           dashboard_readonly_reason(d) == NULL;
 }
 
 bool pending_would_wait(const struct dashboard *d) {
-    if (!is_free_play(d))
+    if (!is_interactive(d))
         return false;
     if (ready_leader(d) != NODE_NONE)
         return d->pending.count > 0;
 
-    return leader_can_come(d);
+    return can_elect_leader(d);
 }
 
 /* Begins the wait of the first fault. */
@@ -72,8 +73,8 @@ static void begin_wait(struct dashboard *d) {
 void pending_add(struct dashboard *d, enum pending_fault fault) {
     struct pending *self = &d->pending;
     if (self->count == PENDING_MAX) {
-        answer_refuse(d, "%d faults are waiting for a leader already; Esc cancels them",
-                      PENDING_MAX);
+        status_message_error(d, "%d faults are waiting for a leader already; Esc cancels them",
+                             PENDING_MAX);
         return;
     }
 
@@ -87,12 +88,12 @@ bool pending_cancel(struct dashboard *d) {
         return false;
 
     d->pending.count = 0;
-    answer_with(d, "cancelled: the next leader will be left alone");
+    status_message_info(d, "cancelled: the next leader will be left alone");
     return true;
 }
 
 /* Takes the first fault off the list, and applies it to `leader`. */
-static void strike(struct dashboard *d, uint8_t leader) {
+static void inject_first(struct dashboard *d, uint8_t leader) {
     struct pending *self = &d->pending;
     const enum pending_fault fault = self->fault[0];
     self->count--;
@@ -107,15 +108,15 @@ static void strike(struct dashboard *d, uint8_t leader) {
         command.group_count = 2;
     }
 
-    answer_clear(d);
-    act_on_ring(d, &command, 1);
+    status_message_clear(d);
+    action_submit(d, &command, 1);
 }
 
-void pending_continue(struct dashboard *d) {
+void pending_update(struct dashboard *d) {
     struct pending *self = &d->pending;
     if (self->count == 0)
         return;
-    if (!is_free_play(d)) {
+    if (!is_interactive(d)) {
         pending_cancel(d);
         return;
     }
@@ -124,20 +125,20 @@ void pending_continue(struct dashboard *d) {
     if (leader != NODE_NONE) {
         self->seen_us = time_min(self->seen_us, d->real_us);
         if (d->real_us - self->seen_us >= SHOWN_US)
-            strike(d, leader);
+            inject_first(d, leader);
         return;
     }
 
     self->seen_us = TIME_NEVER;
-    const bool is_late = d->present_us - self->since_us > PATIENCE_S * US_PER_S;
+    const bool is_late = d->present_us - self->since_us > LEADER_TIMEOUT_S * US_PER_S;
     const struct subject *subject = d->view->header.subject;
-    if (!leader_can_come(d)) {
+    if (!can_elect_leader(d)) {
         self->count = 0;
-        answer_refuse(d, "cancelled: %s", subject_phrase(subject, PHRASE_NONE_ELECTABLE));
+        status_message_error(d, "cancelled: %s", subject_phrase(subject, PHRASE_NONE_ELECTABLE));
     } else if (is_late) {
         self->count = 0;
-        answer_refuse(d, "cancelled: %s within %d s", subject_phrase(subject, PHRASE_NONE_ELECTED),
-                      PATIENCE_S);
+        status_message_error(d, "cancelled: %s within %d s",
+                             subject_phrase(subject, PHRASE_NONE_ELECTED), LEADER_TIMEOUT_S);
     }
 }
 
@@ -154,7 +155,7 @@ void pending_describe(const struct dashboard *d, struct text *out) {
 
     if (self->count > 1)
         text_addf(out, ", then %d more", self->count - 1);
-    if (leader == NODE_NONE && d->paused)
+    if (leader == NODE_NONE && d->is_paused)
         text_add(out, "; Space starts the clock");
     text_add(out, "; Esc cancels");
 }

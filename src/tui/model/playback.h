@@ -6,9 +6,9 @@
 struct dashboard;
 
 /* Holds the past at this time, or as near to it as the history reaches. */
-void past_go_to(struct dashboard *d, int64_t t_us);
+void playback_seek(struct dashboard *d, int64_t t_us);
 /* Returns to the present; in a recording, goes to its end.  In the present it refuses. */
-void past_leave(struct dashboard *d);
+void playback_go_to_present(struct dashboard *d);
 
 /* Moves the playhead by the real time that has passed, if it plays. */
-void past_play(struct dashboard *d);
+void playback_advance(struct dashboard *d);

@@ -29,8 +29,8 @@ static enum mark mark_of(const struct event *event) {
         return event->met ? MARK_COUNT : MARK_VIOLATION;
     case EVENT_STOP:
         return MARK_KILL;
-    case EVENT_OWN:
-        return (event->own_info->traits & ENDS_PROCESS) != 0 ? MARK_KILL : MARK_COUNT;
+    case EVENT_CUSTOM:
+        return (event->custom_info->traits & ENDS_PROCESS) != 0 ? MARK_KILL : MARK_COUNT;
     case EVENT_HANG:
     case EVENT_PAUSE:
         return MARK_PAUSE;
@@ -46,9 +46,9 @@ static enum mark mark_of(const struct event *event) {
         if (event->role_name[0] != '\0') /* reported by a program */
             return event->role == ROLE_LEADER ? MARK_LEADER : MARK_COUNT;
         /* Only a won election and the end of a lease are marked. */
-        if (event->role == ROLE_LEADER && event->why == WHY_QUORUM_VOTED)
+        if (event->role == ROLE_LEADER && event->reason == REASON_QUORUM_VOTED)
             return MARK_LEADER;
-        return event->why == WHY_LEASE_ENDED ? MARK_LAPSE : MARK_COUNT;
+        return event->reason == REASON_LEASE_EXPIRED ? MARK_LAPSE : MARK_COUNT;
     default:
         return MARK_COUNT;
     }
@@ -100,7 +100,7 @@ static void on_interval(struct summary_intervals *intervals,
                         const struct summary_interval *interval) {
     struct marks *self = (struct marks *)intervals;
     const uint8_t health =
-        interval->number == SUMMARY_DOWNTIME ? HEALTH_OUTAGE : HEALTH_SPLIT_BRAIN;
+        interval->metric == SUMMARY_DOWNTIME ? HEALTH_OUTAGE : HEALTH_SPLIT_BRAIN;
     extend_bins(self, interval->until_us);
 
     const int64_t end = bin_from(self, interval->until_us);
@@ -108,12 +108,12 @@ static void on_interval(struct summary_intervals *intervals,
         self->health[bin] = worse_health(self->health[bin], health);
 }
 
-bool playhead_open(struct playhead *self, const struct trace_header *header, bool recorded) {
+bool playhead_open(struct playhead *self, const struct trace_header *header, bool is_recording) {
     *self = (struct playhead){ .header = header,
                                .marks = { .intervals.put = on_interval, .bin_us = MARKS_BIN_US },
-                               .recorded = recorded,
-                               .past = recorded,
-                               .bad = SIZE_MAX };
+                               .is_recording = is_recording,
+                               .is_past = is_recording,
+                               .first_violation = SIZE_MAX };
     return history_open(&self->history, header);
 }
 
@@ -123,16 +123,16 @@ void playhead_close(struct playhead *self) {
 
 void playhead_add(struct playhead *self, const struct event *event) {
     const enum mark kind = mark_of(event);
-    if (self->bad == SIZE_MAX && kind == MARK_VIOLATION)
-        self->bad = self->history.count;
+    if (self->first_violation == SIZE_MAX && kind == MARK_VIOLATION)
+        self->first_violation = self->history.count;
     summary_intervals_advance(&self->marks.intervals, history_newest(&self->history)->state,
                               event->t_us);
     history_add(&self->history, event);
     self->last_us = event->t_us;
 
     /* If the history has dropped the moment that is shown, go to the oldest that is left. */
-    if (self->past && self->folded < self->history.first)
-        playhead_to(self, 0);
+    if (self->is_past && self->event_count < self->history.first)
+        playhead_seek(self, 0);
 
     if (kind == MARK_COUNT)
         return;
@@ -152,35 +152,36 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     playhead_add((struct playhead *)sink, event); /* its first member */
 }
 
-void playhead_follow(struct playhead *self, struct session *session) {
+void playhead_subscribe(struct playhead *self, struct session *session) {
     self->sink.put = on_event;
-    session->to = &self->sink;
+    session->observer = &self->sink;
 }
 
-void playhead_to(struct playhead *self, int64_t t_us) {
-    self->past = true;
-    self->t_us = time_min(time_max(t_us, history_from_us(&self->history)), self->last_us);
-    self->folded = history_until(&self->history, self->t_us);
+void playhead_seek(struct playhead *self, int64_t t_us) {
+    self->is_past = true;
+    self->t_us = time_min(time_max(t_us, history_earliest_us(&self->history)), self->last_us);
+    self->event_count = history_count_until(&self->history, self->t_us);
 }
 
-void playhead_to_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
+void playhead_seek_mark(struct playhead *self, int64_t from_us, int64_t to_us) {
     const struct marks *marks = &self->marks;
     const enum mark kind = playhead_find_mark(marks, from_us, to_us);
-    playhead_to(self, from_us);
+    playhead_seek(self, from_us);
     if (kind == MARK_COUNT)
         return;
 
     /* Search the events of just those bins in which the mark was found. */
     const int64_t begin_us = bin_from(marks, from_us) * marks->bin_us;
     const int64_t end_us = bin_from(marks, to_us) * marks->bin_us;
-    for (size_t at = history_until(&self->history, begin_us - 1); at < self->history.count; at++) {
+    for (size_t at = history_count_until(&self->history, begin_us - 1); at < self->history.count;
+         at++) {
         struct event event;
         if (history_get(&self->history, at, &event)->t_us >= end_us)
             return;
         if (mark_of(&event) != kind)
             continue;
 
-        playhead_to(self, event.t_us);
+        playhead_seek(self, event.t_us);
         return;
     }
 }
@@ -199,18 +200,17 @@ static bool belongs_to(const struct event *next, const struct event *event) {
 
 bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t present_us) {
     const struct history *history = &self->history;
-    const unsigned wanted = to == JUMP_MARK ? HISTORY_TURNS : HISTORY_TURNS | HISTORY_LOSSES;
+    const unsigned kinds = to == JUMP_MARK ? HISTORY_CHANGES : HISTORY_CHANGES | HISTORY_LOSSES;
     struct event event, next;
 
-    size_t at = self->past ? self->folded : history_until(history, present_us);
+    size_t at = self->is_past ? self->event_count : history_count_until(history, present_us);
     /* If the last jump still stands, it may have shown two events: go before the first one. */
     if (!forward && at > history->first) /* skip the event that is shown */
-        at = self->past && self->folded == self->mark_end ? self->mark : at - 1;
+        at = self->is_past && self->event_count == self->mark_end ? self->mark : at - 1;
 
     /* Going forward the search includes `at`, so a rejected event is stepped over by adding 1. */
     for (;; at += forward) {
-        at =
-            history_find(history, wanted, at, forward ? HISTORY_FORWARD : HISTORY_BACKWARD, &event);
+        at = history_find(history, kinds, at, forward ? HISTORY_FORWARD : HISTORY_BACKWARD, &event);
         if (at == history->count)
             return false;
         if (to == JUMP_EVENT || is_target(&event))
@@ -219,12 +219,12 @@ bool playhead_jump(struct playhead *self, enum jump to, bool forward, int64_t pr
 
     const bool with_next =
         at + 1 < history->count && belongs_to(history_get(history, at + 1, &next), &event);
-    self->past = true;
-    self->playing = false;
+    self->is_past = true;
+    self->is_playing = false;
     self->t_us = event.t_us;
     self->mark = at;
     self->mark_end = at + 1 + with_next;
-    self->folded = self->mark_end;
+    self->event_count = self->mark_end;
     return true;
 }
 
@@ -256,7 +256,7 @@ static size_t start_of_step(const struct history *history, size_t at) {
 bool playhead_before_violation(struct playhead *self) {
     const struct history *history = &self->history;
     struct event event;
-    size_t at = self->bad;
+    size_t at = self->first_violation;
     if (!history_has(history, at))
         return false;
 
@@ -284,27 +284,27 @@ bool playhead_before_violation(struct playhead *self) {
     if (at == history->first)
         return false;
 
-    self->past = true;
-    self->playing = false;
+    self->is_past = true;
+    self->is_playing = false;
     self->t_us = history_get(history, at - 1, &event)->t_us;
-    self->folded = at;
+    self->event_count = at;
     return true;
 }
 
-bool playhead_now(struct playhead *self) {
-    if (!self->recorded) {
-        self->past = false;
-        self->playing = false;
+bool playhead_go_to_present(struct playhead *self) {
+    if (!self->is_recording) {
+        self->is_past = false;
+        self->is_playing = false;
     }
-    return !self->recorded;
+    return !self->is_recording;
 }
 
 const struct view *playhead_view(struct playhead *self) {
-    REQUIRE(self->past);
-    return history_view(&self->history, &self->moment, self->folded);
+    REQUIRE(self->is_past);
+    return history_view(&self->history, &self->cursor, self->event_count);
 }
 
-const char *playhead_none_before(const struct playhead *self, const char *words) {
-    return self->history.first == 0 ? words
+const char *playhead_no_earlier_message(const struct playhead *self, const char *message) {
+    return self->history.first == 0 ? message
                                     : "earlier events are no longer kept; --set memory keeps more";
 }

@@ -24,13 +24,13 @@
 
 enum { SCENARIOS_MAX = 96 };
 
-static struct small_file progress;
+static struct xdg_file progress;
 static bool done[SCENARIOS_MAX]; /* by index in builtins */
 
 /* Reads the file, and marks the scenarios in it as done.  Adds all other lines to *others,
  * unless that is NULL.  Returns NULL, or why the file cannot be read. */
 static const char *read_progress(struct text *others) {
-    const char *wrong = small_file_read(&progress);
+    const char *error = xdg_file_read(&progress);
     for (const char *at = progress.bytes; at < progress.end;) {
         struct text name = text_local(NAME_BYTES);
         size_t length;
@@ -47,17 +47,17 @@ static const char *read_progress(struct text *others) {
         text_add(others, "\n");
     }
 
-    return wrong;
+    return error;
 }
 
 void progress_read(const struct tui_options *options) {
-    const char *given = options->progress;
+    const char *path = options->progress;
     REQUIRE(builtin_count <= SCENARIOS_MAX);
 
-    if (given != NULL)
-        text_copy(progress.path, sizeof progress.path, given);
+    if (path != NULL)
+        text_copy(progress.path, sizeof progress.path, path);
     else if (options->keys == NULL)
-        small_file_find(&progress, "XDG_STATE_HOME", "/.local/state", "done");
+        xdg_file_find(&progress, "XDG_STATE_HOME", "/.local/state", "done");
     read_progress(NULL);
 }
 
@@ -66,7 +66,7 @@ bool progress_has(const struct builtin *scenario) {
 }
 
 int progress_next_lesson(void) {
-    for (int i = 0; i < course_count(); i++) {
+    for (int i = 0; i < lesson_count(); i++) {
         if (!progress_has(&builtins[i]))
             return i;
     }
@@ -78,18 +78,18 @@ const char *progress_lesson_to_begin(void) {
     return builtins[lesson < 0 ? 0 : lesson].name;
 }
 
-/* Writes the text to the file at `path`; `how` is O_APPEND or O_EXCL.  It creates the folders on
+/* Writes the text to the file at `path`; `flags` is O_APPEND or O_EXCL.  It creates the folders on
  * the way, private as XDG asks.  Returns NULL, or why it failed. */
-static const char *write_progress(const char *path, int how, const struct text *text) {
+static const char *write_progress(const char *path, int flags, const struct text *text) {
     output_make_parents(path, 0700);
 
-    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | how, 0666);
+    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC | flags, 0666);
     if (fd < 0)
         return strerror(errno);
 
     errno = ENOSPC; /* what a short write means */
-    const bool whole = write(fd, text->data, text->length) == (ssize_t)text->length;
-    return close(fd) == 0 && whole ? NULL : strerror(errno);
+    const bool is_complete = write(fd, text->data, text->length) == (ssize_t)text->length;
+    return close(fd) == 0 && is_complete ? NULL : strerror(errno);
 }
 
 void progress_add(const struct builtin *scenario) {
@@ -98,7 +98,7 @@ void progress_add(const struct builtin *scenario) {
         return;
 
     done[scenario - builtins] = true;
-    if (progress.path[0] == '\0' || small_file_read(&progress) != NULL)
+    if (progress.path[0] == '\0' || xdg_file_read(&progress) != NULL)
         return;
 
     /* The name, and a line break on each side. */
@@ -110,27 +110,28 @@ void progress_add(const struct builtin *scenario) {
     write_progress(progress.path, O_APPEND, &line);
 }
 
-void progress_forget(struct dashboard *d) {
+void progress_reset(struct dashboard *d) {
     /* Two more bytes for a last line break that the file lacks, and for the terminator. */
-    char bytes[FILE_BYTES_MAX + 2];
-    struct text kept = text_in(bytes, sizeof bytes);
-    const char *wrong = read_progress(&kept);
+    char bytes[XDG_FILE_BYTES_MAX + 2];
+    struct text kept = text_init(bytes, sizeof bytes);
+    const char *error = read_progress(&kept);
     memset(done, 0, sizeof done);
 
     /* If lines were left out, replace the file in one step, so that a failure loses no line. */
     if (progress.bytes + kept.length < progress.end) {
         /* The temporary name is the path, a dot and the time in seconds. */
-        char fresh[PATH_MAX + 24];
-        (void)snprintf(fresh, sizeof fresh, "%s.%lld", progress.path, (long long)time(NULL));
-        wrong = write_progress(fresh, O_EXCL, &kept);
-        if (wrong == NULL && rename(fresh, progress.path) != 0)
-            wrong = strerror(errno);
-        if (wrong != NULL)
-            unlink(fresh);
+        char temp_path[PATH_MAX + 24];
+        (void)snprintf(temp_path, sizeof temp_path, "%s.%lld", progress.path,
+                       (long long)time(NULL));
+        error = write_progress(temp_path, O_EXCL, &kept);
+        if (error == NULL && rename(temp_path, progress.path) != 0)
+            error = strerror(errno);
+        if (error != NULL)
+            unlink(temp_path);
     }
 
-    if (wrong == NULL)
-        answer_with(d, "your progress is reset: no lesson is done");
+    if (error == NULL)
+        status_message_info(d, "your progress is reset: no lesson is done");
     else
-        answer_refuse(d, "cannot write %s: %s", progress.path, wrong);
+        status_message_error(d, "cannot write %s: %s", progress.path, error);
 }

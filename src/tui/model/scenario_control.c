@@ -14,44 +14,44 @@
 #include "tui/model/ingest.h"
 #include "tui/model/lesson.h"
 
-const char *library_name(int i) {
+const char *scenario_control_builtin_name(int i) {
     return i < builtin_count ? builtins[i].name : NULL;
 }
 
-bool library_check_name(struct dashboard *d, const char *name) {
+bool scenario_control_check_name(struct dashboard *d, const char *name) {
     /* "-" names nothing here, because stdin is the keyboard. */
     if (*name != '\0' && !text_equal(name, "-"))
         return true;
-    return answer_refuse(d, "expected the name of a scenario (L lists them), or a file");
+    return status_message_error(d, "expected the name of a scenario (L lists them), or a file");
 }
 
-bool library_play(struct dashboard *d, const char *name) {
-    struct diagnostics wrong;
-    if (!act_prepare(d) || !library_check_name(d, name))
+bool scenario_control_start(struct dashboard *d, const char *name) {
+    struct diagnostics diagnostics;
+    if (!action_prepare(d) || !scenario_control_check_name(d, name))
         return false;
 
-    struct scenario *scenario = setup_load(name, &wrong);
-    if (scenario == NULL || !session_play(d->session, scenario, &wrong.first)) {
+    struct scenario *scenario = setup_load(name, &diagnostics);
+    if (scenario == NULL || !session_set_scenario(d->session, scenario, &diagnostics.first)) {
         free(scenario);
-        return answer_refuse(d, "%s", wrong.first.text);
+        return status_message_error(d, "%s", diagnostics.first.text);
     }
 
-    free(d->played.scenario);
-    d->played.scenario = scenario;
-    text_copy(d->played.name, sizeof d->played.name, name);
-    answer_with(d, "%s begins; Esc ends it", scenario->header.name);
-    d->answer_echo = true;
-    intake_events(d); /* the next key must find its first page */
+    free(d->started.scenario);
+    d->started.scenario = scenario;
+    text_copy(d->started.name, sizeof d->started.name, name);
+    status_message_info(d, "%s begins; Esc ends it", scenario->header.name);
+    d->status_is_echo = true;
+    ingest_events(d); /* the next key must find its first page */
     return true;
 }
 
-void library_stop(struct dashboard *d) {
-    if (!dashboard_plays_scenario(d)) {
-        answer_refuse(d, "no scenario is playing; L lists them");
+void scenario_control_stop(struct dashboard *d) {
+    if (!dashboard_is_running_scenario(d)) {
+        status_message_error(d, "no scenario is playing; L lists them");
         return;
     }
 
-    session_play(d->session, NULL, NULL);
-    lesson_follow(d); /* releases the clock before the next key */
-    answer_with(d, "scenario stopped; what it did stays, and L opens it again");
+    session_set_scenario(d->session, NULL, NULL);
+    lesson_update(d); /* releases the clock before the next key */
+    status_message_info(d, "scenario stopped; what it did stays, and L opens it again");
 }

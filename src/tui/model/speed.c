@@ -26,7 +26,7 @@ static bool runs_in_real_time(const struct dashboard *d) {
 
 /* The highest speed that the page of a lesson allows. */
 static uint32_t lesson_permille(const struct dashboard *d) {
-    const int slower = d->session->player.this_page.slower;
+    const int slower = d->session->runner.this_page.slow_factor;
     return slower > 0 && dashboard_shows_lesson(d) ? 1000 / (uint32_t)slower : SPEED_MAX_PERMILLE;
 }
 
@@ -37,7 +37,7 @@ static uint32_t lesson_permille(const struct dashboard *d) {
 static int64_t shown_hop_us(const struct dashboard *d, const struct state *state) {
     if (lesson_permille(d) < 1000)
         return PACE_SLOW_HOP_US;
-    if (d->session->player.count > 0 || d->playhead->past)
+    if (d->session->runner.count > 0 || d->playhead->is_past)
         return PACE_HOP_US;
 
     const bool is_awaited = state->elections == 0 || d->pending.count > 0;
@@ -45,17 +45,17 @@ static int64_t shown_hop_us(const struct dashboard *d, const struct state *state
                     (is_awaited ? PACE_QUICK_ROUND_US : PACE_ROUND_US) / state->elect.nodes);
 }
 
-/* Returns the automatic speed for this state.  `hurries` allows double speed while nothing
+/* Returns the automatic speed for this state.  `may_speed_up` allows double speed while nothing
  * happens. */
 static struct pace automatic_pace(const struct dashboard *d, const struct state *state,
-                                  int64_t now_us, bool hurries) {
-    return pace_of(state, now_us, hurries, shown_hop_us(d, state));
+                                  int64_t now_us, bool may_speed_up) {
+    return pace_of(state, now_us, may_speed_up, shown_hop_us(d, state));
 }
 
 /* Returns the speed at which the cluster's clock should run: real time if the subject needs it,
  * else the speed that the user has set, else the automatic one, as far as the lesson allows it.
  * Nodes with clocks of their own get no automatic speed. */
-static struct pace wanted_pace(const struct dashboard *d) {
+static struct pace desired_pace(const struct dashboard *d) {
     struct pace pace = { 1000, TIME_NEVER, 1000 };
     if (runs_in_real_time(d))
         return pace;
@@ -64,73 +64,76 @@ static struct pace wanted_pace(const struct dashboard *d) {
 
     /* Only the simulator may hurry: with threads, the machine's own delays would double, too. */
     const bool simulated = d->session->header.engine == ENGINE_SIM;
-    const bool adapts = !d->session->engine.own_clocks;
+    const bool adapts = !d->session->engine.has_own_clocks;
     if (adapts)
         pace = automatic_pace(d, dashboard_present(d)->state, d->present_us, simulated);
-    if (adapts && d->second != NULL) { /* of two worlds the slower one counts */
-        const struct state *state = history_newest(&d->second->history)->state;
+    if (adapts && d->comparison != NULL) { /* of two worlds the slower one counts */
+        const struct state *state = history_newest(&d->comparison->history)->state;
         const struct pace other = automatic_pace(d, state, d->present_us, simulated);
         if (other.permille < pace.permille ||
             (other.permille == pace.permille && other.change_us < pace.change_us))
             pace = other;
     }
 
-    const uint32_t most = lesson_permille(d);
-    if (pace.permille > most)
-        pace.permille = most;
-    if (pace.then > most)
-        pace.then = most;
+    const uint32_t permille_max = lesson_permille(d);
+    if (pace.permille > permille_max)
+        pace.permille = permille_max;
+    if (pace.next_permille > permille_max)
+        pace.next_permille = permille_max;
 
     return pace;
 }
 
 void speed_apply(struct dashboard *d) {
-    d->pace = wanted_pace(d);
-    engine_speed(&d->session->engine, d->pace.permille, d->pace.change_us, d->pace.then);
+    d->pace = desired_pace(d);
+    engine_set_speed(&d->session->engine, d->pace.permille, d->pace.change_us,
+                     d->pace.next_permille);
 }
 
 void speed_update(struct dashboard *d) {
     /* Setting the speed wakes every node's thread, so a planned change that has moved to a later
      * time is corrected only when it is near. */
-    struct pace *set = &d->pace;
+    struct pace *current = &d->pace;
     /* The engine has made the planned change by itself. */
-    if (set->change_us <= d->present_us)
-        *set = (struct pace){ set->then, TIME_NEVER, set->then };
-    const struct pace pace = wanted_pace(d);
-    const bool soon = set->change_us != TIME_NEVER && set->change_us - d->present_us < SOON_US;
-    d->changed |= pace.permille != set->permille;
+    if (current->change_us <= d->present_us)
+        *current = (struct pace){ current->next_permille, TIME_NEVER, current->next_permille };
+    const struct pace pace = desired_pace(d);
+    const bool soon =
+        current->change_us != TIME_NEVER && current->change_us - d->present_us < SOON_US;
+    d->needs_redraw |= pace.permille != current->permille;
     /* Apply another speed now, an earlier change, or a change that has moved and is near. */
-    if (pace.permille != set->permille || pace.change_us < set->change_us ||
-        (soon && pace.change_us != set->change_us))
+    if (pace.permille != current->permille || pace.change_us < current->change_us ||
+        (soon && pace.change_us != current->change_us))
         speed_apply(d);
 }
 
 void speed_set(struct dashboard *d, uint32_t permille) {
-    if (!d->playhead->past && !dashboard_may_act(d))
+    if (!d->playhead->is_past && !dashboard_may_act(d))
         return; /* even --readonly may play the past */
     /* A run in real time allows only a fixed speed for its past: its clock cannot be changed, and
      * it gets no automatic speed. */
-    if (runs_in_real_time(d) && (permille == 0 || !d->playhead->past)) {
-        answer_refuse(d, "this cluster runs in real time; its past plays at any fixed speed");
+    if (runs_in_real_time(d) && (permille == 0 || !d->playhead->is_past)) {
+        status_message_error(d,
+                             "this cluster runs in real time; its past plays at any fixed speed");
         return;
     }
 
-    if (d->playhead->past) {
-        d->past_speed_permille = permille;
+    if (d->playhead->is_past) {
+        d->playback_speed_permille = permille;
     } else {
         d->speed_permille = permille;
         speed_apply(d);
     }
 
     if (permille == 0)
-        answer_with(d, "the speed is automatic: the clock slows down during an election");
+        status_message_info(d, "the speed is automatic: the clock slows down during an election");
 }
 
 uint32_t speed_now(const struct dashboard *d) {
-    if (!d->playhead->past)
+    if (!d->playhead->is_past)
         return d->pace.permille;
-    if (d->past_speed_permille != 0)
-        return d->past_speed_permille;
+    if (d->playback_speed_permille != 0)
+        return d->playback_speed_permille;
     return runs_in_real_time(d) ? 1000
                                 : automatic_pace(d, d->view->state, d->now_us, true).permille;
 }
@@ -148,11 +151,11 @@ void speed_describe(const struct dashboard *d, struct text *out) {
 /* ---- pausing and stepping --------------------------------------------------------------- */
 
 void speed_set_paused(struct dashboard *d, bool paused) {
-    d->paused = paused;
+    d->is_paused = paused;
     engine_pause(&d->session->engine, paused);
     /* This includes a second real cluster that runs on while it is hidden. */
-    if (worlds_second(d) != NULL)
-        engine_pause(&worlds_second(d)->session.engine, paused);
+    if (compare_mode_cluster(d) != NULL)
+        engine_pause(&compare_mode_cluster(d)->session.engine, paused);
 }
 
 int64_t speed_step_us(const struct dashboard *d) {
@@ -165,12 +168,12 @@ int64_t speed_step_us(const struct dashboard *d) {
 
     const uint8_t leader = state_leader(state, d->now_us);
     /* Heartbeats can be foreseen only in the built-in election (has_known_rules). */
-    if (!d->lesson.holds || !state->subject->has_known_rules || leader == NODE_NONE)
+    if (!d->lesson.has_paused_clock || !state->subject->has_known_rules || leader == NODE_NONE)
         return hop_us;
 
     /* A message in flight is worth a step, unless it reaches the leader within this hop. */
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct state_flight *flight = &state->flight[i];
+    for (int i = 0; i < state->in_flight_count; i++) {
+        const struct state_message *flight = &state->in_flight[i];
         if (flight->message == MESSAGE_ACKNOWLEDGEMENT || flight->due_us <= d->now_us)
             continue;
         if (flight->to != leader || flight->due_us > d->now_us + hop_us)

@@ -8,30 +8,30 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/playhead.h"
 
-void answer_clear(struct dashboard *d) {
-    d->answer[0] = '\0';
-    d->answer_bad = false;
-    d->answer_echo = false;
-    d->answered_us = d->real_us;
-    d->changed = true;
+void status_message_clear(struct dashboard *d) {
+    d->status_message[0] = '\0';
+    d->status_is_error = false;
+    d->status_is_echo = false;
+    d->status_shown_us = d->real_us;
+    d->needs_redraw = true;
 }
 
-struct text answer_begin(struct dashboard *d) {
-    answer_clear(d);
-    return text_in(d->answer, sizeof d->answer);
+struct text status_message_begin(struct dashboard *d) {
+    status_message_clear(d);
+    return text_init(d->status_message, sizeof d->status_message);
 }
 
-void answer_with(struct dashboard *d, const char *format, ...) {
-    struct text text = answer_begin(d);
+void status_message_info(struct dashboard *d, const char *format, ...) {
+    struct text text = status_message_begin(d);
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
     va_end(arguments);
 }
 
-bool answer_refuse(struct dashboard *d, const char *format, ...) {
-    struct text text = answer_begin(d);
-    d->answer_bad = true;
+bool status_message_error(struct dashboard *d, const char *format, ...) {
+    struct text text = status_message_begin(d);
+    d->status_is_error = true;
     va_list arguments;
     va_start(arguments, format);
     text_vaddf(&text, format, arguments);
@@ -39,11 +39,12 @@ bool answer_refuse(struct dashboard *d, const char *format, ...) {
     return false;
 }
 
-bool answer_none_earlier(struct dashboard *d, const char *words) {
-    return answer_refuse(d, "%s", playhead_none_before(d->playhead, words));
+bool status_message_no_earlier(struct dashboard *d, const char *message) {
+    return status_message_error(d, "%s", playhead_no_earlier_message(d->playhead, message));
 }
 
-void answer_if_forgotten(struct dashboard *d, int64_t t_us) {
-    if (d->playhead->past && t_us < history_from_us(&d->playhead->history))
-        answer_with(d, "that moment is forgotten; this is the oldest that --set memory keeps");
+void status_message_if_dropped(struct dashboard *d, int64_t t_us) {
+    if (d->playhead->is_past && t_us < history_earliest_us(&d->playhead->history))
+        status_message_info(d,
+                            "that moment is forgotten; this is the oldest that --set memory keeps");
 }

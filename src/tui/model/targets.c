@@ -15,19 +15,19 @@
 
 /* Returns the row of the last command up to the moment shown that killed, shut down or revived the
  * node, or -1 if there is none. */
-static int last_life_command(const struct dashboard *d, uint8_t node) {
+static int last_lifecycle_command(const struct dashboard *d, uint8_t node) {
     const struct command_log *log = d->command_log;
     for (int i = log->count - 1; i >= 0; i--) {
-        const struct recorded *row = &log->row[i];
-        if (row->kind != RECORDED_COMMAND || row->t_us > d->now_us)
+        const struct command_log_entry *row = &log->row[i];
+        if (row->kind != LOGGED_COMMAND || row->t_us > d->now_us)
             continue;
-        if (!set_has(row->command.who, node))
+        if (!set_has(row->command.nodes, node))
             continue;
 
-        struct command opposite;
+        struct command inverse;
         if (row->command.kind == COMMAND_REVIVE ||
-            (command_log_opposite(d->view->header.subject, &row->command, &opposite) &&
-             opposite.kind == COMMAND_REVIVE))
+            (command_log_inverse(d->view->header.subject, &row->command, &inverse) &&
+             inverse.kind == COMMAND_REVIVE))
             return i;
     }
 
@@ -35,7 +35,7 @@ static int last_life_command(const struct dashboard *d, uint8_t node) {
 }
 
 /* Returns when the node went down, wholly or in part, or began to shut down, or TIME_PAST if it is
- * up or has not started yet.  `row` is its last_life_command(). */
+ * up or has not started yet.  `row` is its last_lifecycle_command(). */
 static int64_t down_since_us(const struct dashboard *d, uint8_t node, int row) {
     const struct command_log *log = d->command_log;
     const struct state_node *state = &d->view->state->node[node];
@@ -46,7 +46,7 @@ static int64_t down_since_us(const struct dashboard *d, uint8_t node, int row) {
         return row >= 0 ? log->row[row].t_us : 0;
 
     /* A log that is `cut` may lack the revive that followed. */
-    if (row >= 0 && !log->cut && log->row[row].command.kind == COMMAND_SHUTDOWN)
+    if (row >= 0 && !log->is_truncated && log->row[row].command.kind == COMMAND_SHUTDOWN)
         return log->row[row].t_us;
 
     return TIME_PAST;
@@ -58,7 +58,7 @@ uint8_t targets_revive(const struct dashboard *d) {
     int last_row = -1;
 
     for (uint8_t node = 0; node < d->view->nodes; node++) {
-        const int row = last_life_command(d, node);
+        const int row = last_lifecycle_command(d, node);
         const int64_t since_us = down_since_us(d, node, row);
         if (since_us == TIME_PAST)
             continue;
@@ -79,24 +79,24 @@ uint8_t targets_revive(const struct dashboard *d) {
 uint8_t targets_leader(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const struct subject_tui *tui = subject_tui_of(state->subject);
-    if (tui->aim != NULL)
-        return tui->aim(state, d->now_us, d->selected).leader;
+    if (tui->choose_targets != NULL)
+        return tui->choose_targets(state, d->now_us, d->selected).leader;
     return state_leader(state, d->now_us);
 }
 
 struct node_set targets_minority(const struct dashboard *d) {
     const struct state *state = d->view->state;
     const struct subject_tui *tui = subject_tui_of(state->subject);
-    if (tui->aim != NULL)
-        return tui->aim(state, d->now_us, d->selected).minority;
+    if (tui->choose_targets != NULL)
+        return tui->choose_targets(state, d->now_us, d->selected).minority;
 
     const struct elect_config *elect = &state->elect;
     const uint8_t leader = state_leader(state, d->now_us);
     const uint8_t first = leader != NODE_NONE ? leader : d->selected;
 
     /* The nodes that the word `minority` would mean in a scenario, starting from `first`. */
-    const struct who_context whom = who_context_now(state, first);
-    const struct node_set minority = who_nodes(&whom, 1u << WHO_MINORITY);
+    const struct selector_context context = selector_context_current(state, first);
+    const struct node_set minority = selectors_resolve(&context, 1u << SELECTOR_MINORITY);
     const struct node_set live = state_live(state);
     struct node_set side = set_of(first);
 
@@ -107,7 +107,7 @@ struct node_set targets_minority(const struct dashboard *d) {
             continue;
 
         const struct node_set rest = set_minus(live, set_with(side, node));
-        if (!quorum_holds(elect->policy, elect->nodes, live, rest))
+        if (!quorum_reached(elect->policy, elect->nodes, live, rest))
             break;
         side = set_with(side, node);
     }

@@ -10,40 +10,40 @@
 
 #include "core/base/text.h"
 
-void small_file_find(struct small_file *self, const char *variable, const char *usual,
-                     const char *name) {
+void xdg_file_find(struct xdg_file *self, const char *variable, const char *fallback,
+                   const char *name) {
     const char *folder = getenv(variable);
-    struct text path = text_in(self->path, sizeof self->path);
+    struct text path = text_init(self->path, sizeof self->path);
     if (folder != NULL && *folder == '/') /* XDG says to ignore a relative path */
-        usual = "";
+        fallback = "";
     else
         folder = getenv("HOME");
     if (folder == NULL || *folder != '/')
         return;
 
     text_add(&path, folder);
-    text_addf(&path, "%s/ringleader/%s", usual, name);
-    if (path.cut)
+    text_addf(&path, "%s/ringleader/%s", fallback, name);
+    if (path.truncated)
         self->path[0] = '\0';
 }
 
-const char *small_file_read(struct small_file *self) {
+const char *xdg_file_read(struct xdg_file *self) {
     struct stat status;
     self->end = self->bytes;
     if (stat(self->path, &status) != 0)
         return errno == ENOENT || errno == ENOTDIR ? NULL : strerror(errno);
     if (!S_ISREG(status.st_mode))
         return "it is not a file";
-    if (status.st_size > FILE_BYTES_MAX)
+    if (status.st_size > XDG_FILE_BYTES_MAX)
         return "it is too large";
 
     const int fd = open(self->path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
     const ssize_t count = fd >= 0 ? read(fd, self->bytes, sizeof self->bytes) : -1;
-    const char *wrong = count < 0 ? strerror(errno) : NULL;
+    const char *error = count < 0 ? strerror(errno) : NULL;
     if (fd >= 0)
         close(fd);
     if (count > 0)
         self->end += count;
 
-    return wrong;
+    return error;
 }

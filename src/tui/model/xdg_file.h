@@ -3,18 +3,18 @@
 
 #pragma once
 
-enum { FILE_BYTES_MAX = 1 << 16 };
+enum { XDG_FILE_BYTES_MAX = 1 << 16 };
 
-struct small_file {
+struct xdg_file {
     char path[PATH_MAX]; /* "": there is none */
-    char bytes[FILE_BYTES_MAX];
+    char bytes[XDG_FILE_BYTES_MAX];
     const char *end;
 };
 
 /* Sets the path to ringleader/`name` in the XDG folder of the environment's `variable`, which by
- * default is `usual` at home.  The path is "" if neither is absolute, or it is too long. */
-void small_file_find(struct small_file *self, const char *variable, const char *usual,
-                     const char *name);
+ * default is `fallback` at home.  The path is "" if neither is absolute, or it is too long. */
+void xdg_file_find(struct xdg_file *self, const char *variable, const char *fallback,
+                   const char *name);
 /* Returns NULL, or why the file cannot be read.  A missing file is empty, and a pipe does not
  * block. */
-const char *small_file_read(struct small_file *self);
+const char *xdg_file_read(struct xdg_file *self);

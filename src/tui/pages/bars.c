@@ -17,8 +17,8 @@ void bars_draw_one(const struct scene *scene, uint8_t node, struct rect rect) {
     const struct bars *bars = &scene->bars;
     if (rect.cols <= 0)
         return;
-    if (bars->why_empty[node] != NULL) {
-        cells_text(scene->cells, rect, 0, 0, STYLE_DIM, bars->why_empty[node]);
+    if (bars->empty_reason[node] != NULL) {
+        cells_text(scene->cells, rect, 0, 0, STYLE_DIM, bars->empty_reason[node]);
         return;
     }
 
@@ -67,7 +67,7 @@ void bars_draw(const struct scene *scene, struct rect rect) {
     }
 
     /* In a list, each node's row has its bar. */
-    for (uint8_t node = scene->stage.fits ? 0 : BAR_EXTRA; node < BARS_MAX && row < rect.rows;
+    for (uint8_t node = scene->layout.fits ? 0 : BAR_EXTRA; node < BARS_MAX && row < rect.rows;
          node++) {
         if (node == BAR_EXTRA ? bars->extra_name == NULL : !set_has(bars->nodes, node))
             continue;
@@ -77,8 +77,8 @@ void bars_draw(const struct scene *scene, struct rect rect) {
         bars_draw_one(scene, node,
                       (struct rect){ rect.row + row, rect.col + name_cols, 1, bar_cols });
         if (has_counts)
-            draw_text_cut(scene->cells, rect, row, name_cols + bar_cols + 1, COUNT_COLS - 1,
-                          bars->count[node].style, bars->count[node].text);
+            draw_text_truncated(scene->cells, rect, row, name_cols + bar_cols + 1, COUNT_COLS - 1,
+                                bars->count[node].style, bars->count[node].text);
         row++;
     }
 }

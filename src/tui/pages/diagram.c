@@ -2,7 +2,7 @@
  *
  * Time runs downwards, row_us a row.  Each node has a vertical lane.  An arrow is a message from
  * one lane to another; a mark is any other event that is drawn.  Acknowledgements of hops and
- * routine packets are left out unless `acks` is set. */
+ * routine packets are left out unless `shows_acks` is set. */
 #include "tui/pages/diagram.h"
 
 #include "core/base/node.h"
@@ -39,29 +39,29 @@ static void end_arrow(struct diagram *self, const struct event *event) {
         return;
     if (event->kind == EVENT_DELIVER) {
         arrow->end_us = event->t_us;
-        arrow->fate = FATE_ARRIVED;
-    } else if (arrow->fate != FATE_LOST) { /* a second DROP only says that its sender gave up */
+        arrow->outcome = ARROW_ARRIVED;
+    } else if (arrow->outcome != ARROW_LOST) { /* a second DROP only says that its sender gave up */
         /* A message that was delivered and then discarded keeps the time of its arrival. */
-        if (arrow->fate != FATE_ARRIVED)
+        if (arrow->outcome != ARROW_ARRIVED)
             arrow->end_us = event->t_us;
-        arrow->fate = drop_table[event->reason].arrived ? FATE_DISCARDED : FATE_LOST;
-        arrow->reason = event->reason;
+        arrow->outcome = drop_table[event->drop_reason].arrived ? ARROW_DISCARDED : ARROW_LOST;
+        arrow->reason = event->drop_reason;
     }
 }
 
 /* Adds an arrow for a message that was sent, unless messages of its kind are hidden. */
-static void add_arrow(struct diagram *self, struct state_flight sent) {
-    if ((sent.message == MESSAGE_ACKNOWLEDGEMENT || sent.routine) && !self->acks)
+static void add_arrow(struct diagram *self, struct state_message sent) {
+    if ((sent.message == MESSAGE_ACKNOWLEDGEMENT || sent.routine) && !self->shows_acks)
         return;
     if (self->arrow_count == DIAGRAM_ITEMS_MAX)
-        self->crowded = true;
+        self->is_truncated = true;
     else
         self->arrow[self->arrow_count++] = (struct arrow){ .sent = sent };
 }
 
 /* Is the event drawn as a line across all lanes?  That holds for injected faults and other
  * commands, for violations and for failed expectations. */
-static bool is_across(const struct event *event) {
+static bool spans_all_lanes(const struct event *event) {
     return event->kind == EVENT_COMMAND || event->kind == EVENT_VIOLATION ||
            (event->kind == EVENT_EXPECT && !event->met);
 }
@@ -72,14 +72,14 @@ static void add_mark(struct diagram *self, const struct state *state, const stru
                      size_t number) {
     /* NODE_NONE makes it a line across all lanes. */
     const uint8_t node =
-        !is_across(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
+        !spans_all_lanes(event) && event->node < state->elect.nodes ? event->node : NODE_NONE;
     struct glyph glyph = subject_glyph(state->subject, event);
-    if (!is_across(event) && glyph.weight == 0)
+    if (!spans_all_lanes(event) && glyph.weight == 0)
         return;
-    if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].led)
+    if (event->kind == EVENT_LEASE && node != NODE_NONE && state->node[node].has_led)
         glyph.weight = 1; /* a mere renewal must not hide other marks */
     if (self->mark_count == DIAGRAM_ITEMS_MAX)
-        self->crowded = true;
+        self->is_truncated = true;
     else
         self->mark[self->mark_count++] = (struct diagram_mark){ number, event->t_us, node, glyph };
 }
@@ -91,8 +91,9 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
         /* Take the row's last microsecond; nothing is known after now_us. */
         const int64_t at_us = time_min(self->top_us + (row + 1) * self->row_us - 1, self->now_us);
         for (uint8_t i = 0; i < state->elect.nodes; i++) {
-            self->cell[i][row].status = subject_node_look(state, i, at_us).status;
-            self->cell[i][row].bound = state->node[i].live && at_us < state->node[i].vote_until_us;
+            self->cell[i][row].status = subject_node_appearance(state, i, at_us).status;
+            self->cell[i][row].has_active_vote =
+                state->node[i].live && at_us < state->node[i].vote_until_us;
         }
     }
 
@@ -100,14 +101,14 @@ static int fill_rows(struct diagram *self, const struct state *state, int row, i
 }
 
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
-                  struct moment *cache) {
+                  struct history_cursor *cache) {
     struct event event;
     const int64_t bottom_us = self->top_us + self->rows * self->row_us;
     REQUIRE(self->row_us > 0 && self->rows <= DIAGRAM_ROWS_MAX && end <= history->count);
 
     /* Start from the state after all events before the window, with the messages that are under way
      * then (its flights). */
-    size_t at = history_until(history, self->top_us - 1);
+    size_t at = history_count_until(history, self->top_us - 1);
     /* The window may begin after the moment shown; later events must stay unknown. */
     if (at > end)
         at = end;
@@ -115,19 +116,19 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     struct state state = *history_view(history, cache, at)->state;
     self->arrow_count = 0;
     self->mark_count = 0;
-    self->crowded = false;
-    for (int i = 0; i < state.flight_count; i++)
-        add_arrow(self, state.flight[i]);
+    self->is_truncated = false;
+    for (int i = 0; i < state.in_flight_count; i++)
+        add_arrow(self, state.in_flight[i]);
 
     int row = 0;
     for (; at < end && history_get(history, at, &event)->t_us < bottom_us; at++) {
         row = fill_rows(self, &state, row, event.t_us);
         if (event.kind == EVENT_SEND)
-            add_arrow(self, state_flight_of(&event, at));
+            add_arrow(self, state_message_from_event(&event, at));
         end_arrow(self, &event);
         add_mark(self, &state, &event, at);
         /* Only now does the state take in the event. */
-        state_event(&state, &event);
+        state_apply_event(&state, &event);
     }
 
     fill_rows(self, &state, row, bottom_us);
@@ -135,14 +136,14 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
     /* Look below the window for the ends of messages that have not ended in it. */
     bool pending = false;
     for (int i = 0; i < self->arrow_count; i++)
-        pending |= self->arrow[i].fate == FATE_UNDER_WAY;
+        pending |= self->arrow[i].outcome == ARROW_IN_FLIGHT;
     for (const size_t from = at; pending && at < end && at < from + BELOW_MAX; at++)
         end_arrow(self, history_get(history, at, &event));
 
     /* A message that is still under way is assumed to take one hop's time, but not to arrive
      * yet. */
     for (struct arrow *arrow = self->arrow; arrow < self->arrow + self->arrow_count; arrow++) {
-        if (arrow->fate != FATE_UNDER_WAY)
+        if (arrow->outcome != ARROW_IN_FLIGHT)
             continue;
         arrow->end_us = time_max(arrow->sent.sent_us + state.elect.timers.hop_us, self->now_us + 1);
     }
@@ -151,29 +152,29 @@ void diagram_fill(struct diagram *self, const struct history *history, size_t en
 /* Does the cursor stop at this event on the lane of `node`?  It stops at a message where that is
  * sent, and again where it is dropped: at the receiver if it arrived, else at the sender. */
 static bool is_on_lane(const struct subject *subject, const struct event *event, uint8_t node,
-                       bool acks) {
+                       bool shows_acks) {
     if (event->kind != EVENT_SEND && event->kind != EVENT_DROP)
-        return is_across(event) ||
+        return spans_all_lanes(event) ||
                (event->node == node && subject_glyph(subject, event).weight > 0);
-    if ((event->message == MESSAGE_ACKNOWLEDGEMENT || event->routine) && !acks)
+    if ((event->message == MESSAGE_ACKNOWLEDGEMENT || event->routine) && !shows_acks)
         return false;
-    const bool arrived = event->kind == EVENT_DROP && drop_table[event->reason].arrived;
+    const bool arrived = event->kind == EVENT_DROP && drop_table[event->drop_reason].arrived;
     return node == (arrived ? event->node : event->from);
 }
 
-bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
-                  size_t *number) {
+bool diagram_step(const struct history *history, size_t end, uint8_t node, bool shows_acks,
+                  bool forward, size_t *number) {
     const struct subject *subject = history_newest(history)->header.subject;
     struct event event;
     size_t at = *number;
-    for (int looked = 0; looked < SCAN_MAX; looked++) {
+    for (int scanned = 0; scanned < SCAN_MAX; scanned++) {
         /* Going back from beyond `end` would land on events after the moment shown. */
         const bool at_limit = forward ? at + 1 >= end : at <= history->first || at > end;
         if (at_limit)
             break;
 
         at = forward ? at + 1 : at - 1;
-        if (!is_on_lane(subject, history_get(history, at, &event), node, acks))
+        if (!is_on_lane(subject, history_get(history, at, &event), node, shows_acks))
             continue;
 
         *number = at;

@@ -18,17 +18,17 @@
 
 enum { DIAGRAM_ITEMS_MAX = 2048, DIAGRAM_ROWS_MAX = CELLS_ROWS_MAX };
 
-enum fate {
-    FATE_UNDER_WAY, /* end_us is a guess */
-    FATE_ARRIVED,
-    FATE_LOST,
-    FATE_DISCARDED, /* arrived, but had no effect */
+enum arrow_outcome {
+    ARROW_IN_FLIGHT, /* end_us is a guess */
+    ARROW_ARRIVED,
+    ARROW_LOST,
+    ARROW_DISCARDED, /* arrived, but had no effect */
 };
 
 struct arrow {
-    struct state_flight sent;
+    struct state_message sent;
     int64_t end_us;
-    enum fate fate;
+    enum arrow_outcome outcome;
     enum drop_reason reason; /* LOST, DISCARDED */
 };
 
@@ -44,13 +44,13 @@ struct diagram_mark {
 struct diagram {
     int64_t top_us, row_us, now_us; /* nothing is known after now_us */
     int rows;
-    bool acks; /* include hop acknowledgements and routine packets */
+    bool shows_acks; /* include hop acknowledgements and routine packets */
 
     int arrow_count, mark_count;
-    bool crowded; /* some did not fit */
+    bool is_truncated; /* some did not fit */
     struct lane_cell {
         enum node_status status;
-        bool bound;
+        bool has_active_vote;
     } cell[NODES_MAX][DIAGRAM_ROWS_MAX]; /* at the end of each row */
     struct arrow arrow[DIAGRAM_ITEMS_MAX];
     struct diagram_mark mark[DIAGRAM_ITEMS_MAX];
@@ -59,10 +59,10 @@ struct diagram {
 /* Fills in arrows, marks and cells for the window given by top_us, row_us, now_us, rows and
  * acks.  `cache` is for history_view(). */
 void diagram_fill(struct diagram *self, const struct history *history, size_t end,
-                  struct moment *cache);
+                  struct history_cursor *cache);
 /* The message that the event sends, delivers or drops; NULL: none in the window. */
 struct arrow *diagram_arrow(struct diagram *self, const struct event *event);
 
 /* Moves *number to the previous or next event drawn on the node's lane.  False: none is near. */
-bool diagram_step(const struct history *history, size_t end, uint8_t node, bool acks, bool forward,
-                  size_t *number);
+bool diagram_step(const struct history *history, size_t end, uint8_t node, bool shows_acks,
+                  bool forward, size_t *number);

@@ -29,11 +29,12 @@ static enum style describe_candidates(const struct scene *self, struct text *out
     if (set_is_empty(all))
         return STYLE_WARN;
 
-    const bool one = set_count(all) == 1;
+    const bool is_single = set_count(all) == 1;
     const uint32_t term = self->state->node[set_first(all)].term;
-    text_addf(out, "◆ %s %s\n", short_letters(all).data, one ? "is a candidate" : "are candidates");
-    if (one && term != TERM_NONE)
-        text_addf(out, "in term %s\n", words_term(term).data);
+    text_addf(out, "◆ %s %s\n", short_letters(all).data,
+              is_single ? "is a candidate" : "are candidates");
+    if (is_single && term != TERM_NONE)
+        text_addf(out, "in term %s\n", compact_term(term).data);
 
     return STYLE_CANDIDATE;
 }
@@ -45,31 +46,31 @@ static enum style describe_best_candidate(const struct scene *self, struct text 
     const struct state *state = self->state;
     uint8_t best = NODE_NONE;
     /* Below 0, so that a pre-candidate, who counts as having no votes, can be the best. */
-    int most = -1;
+    int best_votes = -1;
 
     for (uint8_t node = 0; node < self->view->nodes; node++) {
-        const bool asks = self->status[node] == STATUS_CANDIDATE;
-        const int votes = asks ? state_votes(state, state_votes_for(state, node)) : 0;
-        if (!asks && self->status[node] != STATUS_PRE_CANDIDATE)
+        const bool is_candidate = self->status[node] == STATUS_CANDIDATE;
+        const int votes = is_candidate ? state_votes(state, state_votes_for(state, node)) : 0;
+        if (!is_candidate && self->status[node] != STATUS_PRE_CANDIDATE)
             continue;
-        if (votes <= most || !state_reaches_quorum(state, node))
+        if (votes <= best_votes || !state_reaches_quorum(state, node))
             continue;
 
         best = node;
-        most = votes;
+        best_votes = votes;
     }
 
     if (best == NODE_NONE || !state_is_quorum(state, state_connected(state)))
         return STYLE_WARN;
     if (self->status[best] == STATUS_PRE_CANDIDATE)
         text_addf(out, "◇ %s starts a pre-vote\nno votes yet\n", node_name(best));
-    else if (self->need == 0)
+    else if (self->votes_needed == 0)
         text_addf(out, "◆ %s announces itself\n\n", node_name(best));
     else
         text_addf(out, "◆ %s requests votes\n%s, %u needed\n", node_name(best),
-                  figure_votes(state, state_votes_for(state, best)).data, self->need);
+                  panel_format_votes(state, state_votes_for(state, best)).data, self->votes_needed);
 
-    return look_of_status[self->status[best]].style;
+    return appearance_of_status[self->status[best]].style;
 }
 
 /* Adds why the built-in election has no candidate: no connected group is a quorum, or all its
@@ -83,19 +84,19 @@ static void describe_obstacle(const struct scene *self, struct text *out) {
             first = node;
     }
 
-    if (state_quorum_is_coming(self->state)) {
+    if (state_quorum_is_pending(self->state)) {
         text_add(out, "membership is changing\n");
     } else if (!state_is_quorum(self->state, side)) {
-        text_addf(out, "no quorum: %s\n", figure_votes(self->state, side).data);
+        text_addf(out, "no quorum: %s\n", panel_format_votes(self->state, side).data);
     } else if (first == NULL || first->vote_until_us <= self->now_us) {
         text_add(out, "an election begins soon\n");
     } else {
-        if (first->voted == NODE_NONE)
+        if (first->voted_for == NODE_NONE)
             text_add(out, "no node may vote\n");
         else
-            text_addf(out, "the votes for %s expire\n", node_name(first->voted));
-        text_addf(out, "%s %s\n", first->voted == NODE_NONE ? "for another" : "in",
-                  figure_time(first->vote_until_us - self->now_us).data);
+            text_addf(out, "the votes for %s expire\n", node_name(first->voted_for));
+        text_addf(out, "%s %s\n", first->voted_for == NODE_NONE ? "for another" : "in",
+                  panel_format_time(first->vote_until_us - self->now_us).data);
     }
 }
 
@@ -104,7 +105,7 @@ static int64_t leading_since_us(const struct state *state, struct node_set leade
     int64_t since_us = 0;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(leaders, node))
-            since_us = time_max(since_us, state->node[node].leading_us);
+            since_us = time_max(since_us, state->node[node].leading_since_us);
     }
 
     return since_us;
@@ -115,15 +116,15 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     const struct node_set leaders = situation_leaders(state, self->now_us);
     if (set_is_empty(leaders)) {
         const enum style style =
-            (self->programs ? describe_candidates : describe_best_candidate)(self, out);
+            (self->runs_programs ? describe_candidates : describe_best_candidate)(self, out);
         text_addf(out, "no leader for %s\n",
-                  figure_outage(self->now_us - self->availability.since_us).data);
+                  panel_format_outage(self->now_us - self->availability.since_us).data);
         if (!situation_has_started(state))
             text_add(out, "the nodes are starting\n");
         else if (set_is_empty(state_live(state)))
             text_add(out, "all nodes are down\n");
         /* STYLE_WARN means that no candidate was found. */
-        else if (style == STYLE_WARN && !self->programs)
+        else if (style == STYLE_WARN && !self->runs_programs)
             describe_obstacle(self, out);
 
         return style;
@@ -134,16 +135,17 @@ enum style headline_describe(const struct scene *self, struct text *out) {
     const struct node_set split = summary_split_brain_at(state, self->now_us);
     if (!set_is_empty(split)) {
         /* The row of the four numbers says for how long. */
-        text_addf(out, "SPLIT BRAIN\n%s %s lead\n", words_names(split).data,
+        text_addf(out, "SPLIT BRAIN\n%s %s lead\n", compact_names(split).data,
                   set_count(split) == 2 ? "both" : "all");
         return STYLE_BAD;
     }
 
-    const struct short_text since = figure_time(self->now_us - leading_since_us(state, leaders));
+    const struct short_text since =
+        panel_format_time(self->now_us - leading_since_us(state, leaders));
 
     if (state->has_many_leaders) {
         const bool are_apart = state_leaders_conflict(state, leaders);
-        text_addf(out, "★ %s\n%s\n", words_names(leaders).data,
+        text_addf(out, "★ %s\n%s\n", compact_names(leaders).data,
                   are_apart                ? "are not all connected"
                   : set_count(leaders) > 1 ? "are primaries"
                                            : "is the only primary");
@@ -152,30 +154,31 @@ enum style headline_describe(const struct scene *self, struct text *out) {
 
     /* An old leader that has not yet heard of the newer term is no violation. */
     if (leaders_are_several(leaders) && state->subject->reports_roles &&
-        situation_old_leaders_linger(state, leaders)) {
-        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", words_names(leaders).data,
+        situation_has_only_stale_leaders(state, leaders)) {
+        text_addf(out, "★ %s lead\nin different terms\nfor %s\n", compact_names(leaders).data,
                   since.data);
         return STYLE_WARN;
     }
 
     if (leaders_are_several(leaders)) {
-        text_addf(out, "★ %s\nclaim to lead\nfor %s\n", words_names(leaders).data, since.data);
+        text_addf(out, "★ %s\nclaim to lead\nfor %s\n", compact_names(leaders).data, since.data);
         return STYLE_WARN;
     }
 
-    if (!self->programs && self->need > 0 && !state_reaches_quorum(state, leader)) {
+    if (!self->runs_programs && self->votes_needed > 0 && !state_reaches_quorum(state, leader)) {
         text_addf(out, "★ %s leads for %s more\nit reaches %s\nand needs %u\n", node_name(leader),
-                  figure_time(node->lease_us - self->now_us).data,
-                  figure_votes(state, state_component(state, leader)).data, self->need);
+                  panel_format_time(node->lease_until_us - self->now_us).data,
+                  panel_format_votes(state, state_component(state, leader)).data,
+                  self->votes_needed);
         return STYLE_WARN;
     }
 
     /* One healthy leader: its term, and since when it leads.  For the built-in election that is
      * the term of its lease. */
-    const uint32_t term = self->programs ? node->term : node->lease_term;
+    const uint32_t term = self->runs_programs ? node->term : node->lease_term;
     text_addf(out, "★ %s leads\n", node_name(leader));
-    if (!self->programs || term != TERM_NONE)
-        text_addf(out, "term %s\n", words_term(term).data);
+    if (!self->runs_programs || term != TERM_NONE)
+        text_addf(out, "term %s\n", compact_term(term).data);
 
     text_addf(out, "for %s\n", since.data);
     return STYLE_LEADER;

@@ -7,31 +7,32 @@
 #include "tui/model/status_message.h"
 #include "tui/model/dashboard.h"
 
-struct story incident_story_of(const struct dashboard *d, const struct view *view, int64_t now_us) {
-    struct story story = view->story;
-    story_time(&story, view->state, now_us);
-    const int count = story.count;
-    story.count = 0;
+struct incident last_incident_of_view(const struct dashboard *d, const struct view *view,
+                                      int64_t now_us) {
+    struct incident incident = view->incident;
+    incident_on_time(&incident, view->state, now_us);
+    const int count = incident.count;
+    incident.count = 0;
 
     for (int i = 0; i < count; i++) {
-        if (d->second == NULL || story.step[i].kind != STORY_REFUSED)
-            story.step[story.count++] = story.step[i];
+        if (d->comparison == NULL || incident.steps[i].kind != INCIDENT_WRITE_REFUSED)
+            incident.steps[incident.count++] = incident.steps[i];
     }
 
-    return story;
+    return incident;
 }
 
-struct story incident_story(const struct dashboard *d) {
-    if (d->story_cursor.picked)
-        return d->story_cursor.story;
-    return incident_story_of(d, d->view, d->now_us);
+struct incident last_incident_shown(const struct dashboard *d) {
+    if (d->incident_cursor.is_selected)
+        return d->incident_cursor.incident;
+    return last_incident_of_view(d, d->view, d->now_us);
 }
 
-void incident_pick(struct dashboard *d, int at) {
-    d->story_cursor.story = incident_story(d);
-    d->story_cursor.picked = d->story_cursor.story.count > 0;
-    if (d->story_cursor.picked)
-        d->story_cursor.at = clamp(at, 0, d->story_cursor.story.count - 1);
+void last_incident_select_step(struct dashboard *d, int index) {
+    d->incident_cursor.incident = last_incident_shown(d);
+    d->incident_cursor.is_selected = d->incident_cursor.incident.count > 0;
+    if (d->incident_cursor.is_selected)
+        d->incident_cursor.step = clamp(index, 0, d->incident_cursor.incident.count - 1);
     else
-        answer_refuse(d, "nothing has happened yet");
+        status_message_error(d, "nothing has happened yet");
 }

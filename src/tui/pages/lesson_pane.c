@@ -26,13 +26,13 @@
 
 enum { TEXT_BYTES = EVENT_TEXT_BYTES + 40, PAGE_BYTES = PAGE_LINES_MAX * EVENT_TEXT_BYTES };
 
-void lesson_pane_add_text(const struct player_page *page, struct text *out) {
+void lesson_pane_add_text(const struct runner_page *page, struct text *out) {
     struct text lines = text_local(PAGE_BYTES);
     for (int i = 0; i < page->line_count; i++)
         text_addf(&lines, "%s%s", i > 0 ? " " : "", page->line[i]);
 
     if (touch_is_on())
-        touch_drop_asides(lines.data, out);
+        touch_drop_parentheticals(lines.data, out);
     else
         text_add(out, lines.data);
 }
@@ -51,7 +51,7 @@ static void write_wrapped(struct pen *pen, enum style style, const char *at) {
 /* Draws the text and the choices of a lesson's page, and returns the rows that they need.  With
  * `cells` NULL it only measures.  The author's line breaks are kept if every line fits, except on
  * a touch screen, which leaves words out. */
-static int lesson_draw(const struct player_page *page, struct cells *cells, struct rect rect,
+static int lesson_draw(const struct runner_page *page, struct cells *cells, struct rect rect,
                        enum style style) {
     struct pen pen = { .cells = cells, .rect = rect };
     bool fits = !touch_is_on();
@@ -63,9 +63,9 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
             cells_text(cells, rect, i, 0, style, page->line[i]);
         pen.row = page->line_count;
     } else {
-        struct text words = text_local(PAGE_BYTES);
-        lesson_pane_add_text(page, &words);
-        write_wrapped(&pen, style, words.data);
+        struct text joined = text_local(PAGE_BYTES);
+        lesson_pane_add_text(page, &joined);
+        write_wrapped(&pen, style, joined.data);
     }
 
     pen_break(&pen);
@@ -78,12 +78,12 @@ static int lesson_draw(const struct player_page *page, struct cells *cells, stru
             pen_break(&pen);
         pen.col += 2;
         if (cells != NULL)
-            cells_begin(cells, CLICK_KEY, (uint32_t)('1' + i));
+            cells_begin_clickable(cells, CLICK_KEY, (uint32_t)('1' + i));
 
         write_wrapped(&pen, STYLE_KEY, text_temp("%d", i + 1));
         write_wrapped(&pen, style, page->choice[i]);
         if (cells != NULL)
-            cells_end(cells);
+            cells_end_clickable(cells);
     }
 
     pen_break(&pen);
@@ -94,52 +94,53 @@ int lesson_pane_rows(const struct dashboard *d) {
     enum { LINES = 3, LINE_COLS = 76, TALL_ROWS = 34 }; /* pages are written as 3 lines of 76 */
     /* The text has a margin of one column on each side. */
     const int cols = d->cols > 3 ? d->cols - 2 : 1;
-    struct player_page page;
+    struct runner_page page;
     if (!dashboard_lesson_page(d, &page))
         return 0;
 
     /* On a narrow screen: the rows that as much text takes there, rounded up. */
-    const int usual = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
-    int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, usual, cols }, STYLE_PLAIN);
+    const int default_rows = cols >= LINE_COLS ? LINES : (LINES * LINE_COLS + cols - 1) / cols;
+    int needed = lesson_draw(&page, NULL, (struct rect){ 0, 0, default_rows, cols }, STYLE_PLAIN);
 
     /* A phone has rows to spare for the request and the remark to wrap. */
     if (cols < LINE_COLS && d->rows >= TALL_ROWS)
-        needed += d->session->player.this_page.remark[0] != '\0' ? 2 : 1;
-    return 2 + (needed > usual ? needed : usual);
+        needed += d->session->runner.this_page.note[0] != '\0' ? 2 : 1;
+    return 2 + (needed > default_rows ? needed : default_rows);
 }
 
 /* Returns the word of the key with this code as the footer would have it now, or else the key's
  * name. */
-static struct short_text word_of_key(const struct dashboard *d, int code) {
+static struct short_text label_of_key(const struct dashboard *d, int code) {
     const struct key *keys[KEYS_MAX];
     const int count = keymap_of_page(d->page_set, page_on_top(d), keys);
     for (int i = 0; i < count; i++) {
-        if (keys[i]->word != NULL && keymap_if_useful(d, keys[i]) == code)
-            return short_format("%s", keys[i]->word);
+        if (keys[i]->footer_text != NULL && keymap_footer_code(d, keys[i]) == code)
+            return short_format("%s", keys[i]->footer_text);
     }
 
     const struct key *key = keymap_find(d, code);
-    return key != NULL && key->word != NULL ? short_format("%s", key->word) : code_name(code);
+    return key != NULL && key->footer_text != NULL ? short_format("%s", key->footer_text)
+                                                   : code_name(code);
 }
 
-void lesson_pane_name_button(const struct dashboard *d, const struct player_page *page,
+void lesson_pane_name_button(const struct dashboard *d, const struct runner_page *page,
                              struct text *out) {
     enum { BUTTON_COLS = 12 };
-    if (page->wants == PAGE_COMMAND && text_columns(page->text) <= BUTTON_COLS)
+    if (page->awaits == PAGE_COMMAND && text_columns(page->text) <= BUTTON_COLS)
         text_add(out, page->text);
-    else if (page->wants == PAGE_COMMAND)
+    else if (page->awaits == PAGE_COMMAND)
         text_add_n(out, page->text, strcspn(page->text, " "));
-    else if (page->wants == PAGE_KEY && !text_equal(page->text, "Enter"))
-        text_add(out, word_of_key(d, code_by_name(page->text, strlen(page->text))).data);
+    else if (page->awaits == PAGE_KEY && !text_equal(page->text, "Enter"))
+        text_add(out, label_of_key(d, code_by_name(page->text, strlen(page->text))).data);
     else
         text_add(out, LESSON_CONTINUE);
 }
 
 /* Appends a request that was written for a keyboard, as a touch screen has it: without its asides
  * on keys, and with the name of the button that stands for Enter. */
-static void add_for_fingers(const char *request, struct text *out) {
+static void add_for_touch(const char *prompt, struct text *out) {
     struct text plain = text_local(TEXT_BYTES);
-    touch_drop_asides(request, &plain);
+    touch_drop_parentheticals(prompt, &plain);
 
     const char *enter = strstr(plain.data, "Enter");
     if (enter == NULL) {
@@ -153,16 +154,16 @@ static void add_for_fingers(const char *request, struct text *out) {
 
 /* Appends what a page that is on its track asks of a reader with a touch screen, if that is a
  * tap.  Returns false if the page only waits for the cluster. */
-static bool describe_tap(const struct dashboard *d, const struct player_page *page,
+static bool describe_tap(const struct dashboard *d, const struct runner_page *page,
                          struct text *out) {
     struct text button = text_local(TEXT_BYTES);
     lesson_pane_name_button(d, page, &button);
 
-    if (page->wants == PAGE_GUESS)
+    if (page->awaits == PAGE_GUESS)
         text_add(out, "what do you think? tap an answer");
-    else if (page->wants == PAGE_RIDDLE)
+    else if (page->awaits == PAGE_RIDDLE)
         text_addf(out, "your turn: try any button, or tap \"%s\" for a hint", button.data);
-    else if (page->wants == PAGE_KEY || page->wants == PAGE_COMMAND)
+    else if (page->awaits == PAGE_KEY || page->awaits == PAGE_COMMAND)
         text_addf(out, "tap \"%s\"", button.data);
     else
         return false;
@@ -170,10 +171,10 @@ static bool describe_tap(const struct dashboard *d, const struct player_page *pa
     return true;
 }
 
-/* Adds what the reader should do next, as lesson_pane_describe_request() does, but may still name
+/* Adds what the reader should do next, as lesson_pane_describe_prompt() does, but may still name
  * keys on a touch screen. */
-static bool describe_request(const struct dashboard *d, const struct player_page *page,
-                             struct text *out) {
+static bool describe_prompt(const struct dashboard *d, const struct runner_page *page,
+                            struct text *out) {
     /* Each of these two adds its own request if it applies: the screen is not what the lesson
      * expects, or this is the last page, where the course says what Enter does. */
     if (lesson_describe_off_track(d, out))
@@ -183,7 +184,7 @@ static bool describe_request(const struct dashboard *d, const struct player_page
     if (touch_is_on() && describe_tap(d, page, out))
         return false;
 
-    switch (page->wants) {
+    switch (page->awaits) {
     case PAGE_NOTHING:
         text_add(out, "...");
         break;
@@ -200,7 +201,7 @@ static bool describe_request(const struct dashboard *d, const struct player_page
         /* Without lines of text it is a plain scenario that waits, and no lesson. */
         if (page->line_count == 0)
             text_addf(out, "until: %s", page->text);
-        else if (page->by_itself)
+        else if (page->is_automatic)
             text_add(out, "watch ...");
         else
             text_addf(out, "until: %s  (Enter skips it)", page->text);
@@ -217,42 +218,43 @@ static bool describe_request(const struct dashboard *d, const struct player_page
     return false;
 }
 
-bool lesson_pane_describe_request(const struct dashboard *d, const struct player_page *page,
-                                  struct text *out) {
-    struct text request = text_local(TEXT_BYTES);
-    const bool off_track = describe_request(d, page, &request);
+bool lesson_pane_describe_prompt(const struct dashboard *d, const struct runner_page *page,
+                                 struct text *out) {
+    struct text prompt = text_local(TEXT_BYTES);
+    const bool off_track = describe_prompt(d, page, &prompt);
 
     if (touch_is_on())
-        add_for_fingers(request.data, out);
+        add_for_touch(prompt.data, out);
     else
-        text_add(out, request.data);
+        text_add(out, prompt.data);
     return off_track;
 }
 
 bool lesson_pane_explains(const struct dashboard *d) {
-    struct player_page page;
+    struct runner_page page;
     /* The pages were not written for real time, and a riddle does not know what will happen. */
-    return dashboard_lesson_page(d, &page) && page.wants != PAGE_RIDDLE &&
+    return dashboard_lesson_page(d, &page) && page.awaits != PAGE_RIDDLE &&
            !d->view->header.subject->runs_in_real_time && !lesson_is_off_track(d);
 }
 
 /* Draws the pane's top line, with the name of the scenario and where the reader is in it:
  * "terms: lesson 2 of 9, page 1 of 11".  Returns the rest of `rect`. */
-static struct rect draw_title(const struct dashboard *d, const struct player_page *page,
+static struct rect draw_title(const struct dashboard *d, const struct runner_page *page,
                               struct cells *cells, struct rect rect) {
     enum { FRAME_COLS = 8 }; /* what the line takes around its two texts */
     const char *leave = touch_is_on() ? "" : "Esc ends it";
-    struct text place = text_local(TEXT_BYTES);
+    struct text position = text_local(TEXT_BYTES);
 
     /* A scenario started with `:play` has no place in the course. */
-    if (d->played.scenario == NULL)
-        course_describe_place(d, &place);
-    text_addf(&place, "%spage %d of %d", place.length > 0 ? ", " : "", page->step, page->steps);
+    if (d->started.scenario == NULL)
+        course_describe_position(d, &position);
+    text_addf(&position, "%spage %d of %d", position.length > 0 ? ", " : "", page->step,
+              page->steps);
 
     /* A narrow screen first leaves out the name, and then the key. */
-    const char *title = text_temp("%s: %s", dashboard_scenario(d)->header.name, place.data);
+    const char *title = text_temp("%s: %s", dashboard_scenario(d)->header.name, position.data);
     if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
-        title = place.data;
+        title = position.data;
     if (text_columns(title) + text_columns(leave) + FRAME_COLS > rect.cols)
         leave = "";
 
@@ -261,11 +263,11 @@ static struct rect draw_title(const struct dashboard *d, const struct player_pag
 
 /* Draws the request in the last row of `rect`, and the remark if there is one.  Both may use
  * the `spare` empty rows above. */
-static void draw_request(const struct dashboard *d, const struct player_page *page,
-                         struct cells *cells, struct rect rect, int spare) {
-    const struct player *player = &d->session->player;
+static void draw_prompt(const struct dashboard *d, const struct runner_page *page,
+                        struct cells *cells, struct rect rect, int spare) {
+    const struct runner *runner = &d->session->runner;
     struct text text = text_local(TEXT_BYTES);
-    const bool off_track = lesson_pane_describe_request(d, page, &text);
+    const bool off_track = lesson_pane_describe_prompt(d, page, &text);
     const enum style style = off_track ? STYLE_WARN : STYLE_KEY;
     /* The request begins in column 3, behind the arrow, and has a right margin of 1.  The remark
      * begins at `col`, 3 blanks behind it. */
@@ -275,25 +277,25 @@ static void draw_request(const struct dashboard *d, const struct player_page *pa
     draw_lines(cells, (struct rect){ rect.row + row, rect.col + 2, rows, rect.cols - 2 }, 0, style,
                text.data);
 
-    const char *remark = player->this_page.remark;
-    const enum style tone = player->this_page.failed ? STYLE_WARN : STYLE_GOOD;
-    if (off_track || remark[0] == '\0')
+    const char *feedback = runner->this_page.note;
+    const enum style feedback_style = runner->this_page.is_failure ? STYLE_WARN : STYLE_GOOD;
+    if (off_track || feedback[0] == '\0')
         return;
 
     /* The remark goes above the request if a row is spare, and otherwise beside it. */
     if (spare >= rows) {
         /* Keep to the rows above the request.  Take two if the remark wraps and two are spare. */
         rect.rows = row;
-        const bool two = spare > rows && text_columns(remark) > rect.cols - 2;
-        draw_lines(cells, rect, row - (two ? 2 : 1), tone, remark);
+        const bool two = spare > rows && text_columns(feedback) > rect.cols - 2;
+        draw_lines(cells, rect, row - (two ? 2 : 1), feedback_style, feedback);
     } else if (rows == 1 && col < rect.cols - 2) {
-        draw_text_cut(cells, rect, row, col, rect.cols - col - 1, tone, remark);
+        draw_text_truncated(cells, rect, row, col, rect.cols - col - 1, feedback_style, feedback);
     }
 }
 
 void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     struct rect rect = layout->lesson;
-    struct player_page page;
+    struct runner_page page;
     if (rect.rows == 0 || !dashboard_scenario_step(d, &page))
         return;
     /* In a pane that is too low, the text needs the title's row. */
@@ -303,21 +305,23 @@ void lesson_pane_draw(struct dashboard *d, const struct layout *layout, struct c
     /* The text gets all rows but the request's, within margins of one column.  It is bright, to
      * stand out from the rest of the screen.  Once interrupted it no longer describes the screen
      * and is dim, except that of a riddle. */
-    const struct rect words = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
-    const bool aside = d->session->player.interrupted && page.wants != PAGE_RIDDLE;
-    const enum style style = aside ? STYLE_DIM : STYLE_SELECTED;
-    struct rect shown = words;
-    const bool fits = lesson_draw(&page, NULL, words, style) <= words.rows || page.line_count == 0;
+    const struct rect text_area = { rect.row, rect.col + 1, rect.rows - 1, rect.cols - 2 };
+    const bool is_dimmed = d->session->runner.is_interrupted && page.awaits != PAGE_RIDDLE;
+    const enum style style = is_dimmed ? STYLE_DIM : STYLE_SELECTED;
+    struct rect shown = text_area;
+    const bool fits =
+        lesson_draw(&page, NULL, text_area, style) <= text_area.rows || page.line_count == 0;
     if (!fits && shown.rows > 0)
         shown.rows--;
 
     const int used = lesson_draw(&page, cells, shown, style);
-    draw_request(d, &page, cells, rect, shown.rows - used);
+    draw_prompt(d, &page, cells, rect, shown.rows - used);
     if (fits)
         return;
 
     /* Without any row for the text, the hint goes at the right end of the request. */
-    const char *enlarge = words.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
-    const int col = words.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
+    const char *enlarge =
+        text_area.rows > 0 ? "… enlarge the window to read" : " … enlarge to read ";
+    const int col = text_area.rows > 0 ? 1 : rect.cols - text_columns(enlarge);
     cells_text(cells, rect, shown.rows, col, STYLE_WARN, enlarge);
 }

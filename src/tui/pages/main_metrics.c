@@ -21,7 +21,7 @@
 static bool has_had_command(const struct dashboard *d) {
     const struct command_log *log = d->command_log;
     for (int i = 0; i < log->count && log->row[i].t_us <= d->now_us; i++) {
-        if (log->row[i].kind == RECORDED_COMMAND && log->row[i].command.kind != COMMAND_NOTE)
+        if (log->row[i].kind == LOGGED_COMMAND && log->row[i].command.kind != COMMAND_NOTE)
             return true;
     }
 
@@ -29,78 +29,79 @@ static bool has_had_command(const struct dashboard *d) {
 }
 
 /* Has the first outage or split brain begun at this very instant? */
-static bool has_just_begun(const struct summary *summary, enum summary_number number) {
-    return number < SUMMARY_TIMES && summary->goes_on[number] &&
-           summary_value(summary, number) == 0;
+static bool has_just_begun(const struct summary *summary, enum summary_metric metric) {
+    return metric < SUMMARY_TIME_METRIC_COUNT && summary->is_ongoing[metric] &&
+           summary_value(summary, metric) == 0;
 }
 
 /* Are the numbers worth showing?  After a fault, even "no downtime" is news. */
-static bool has_news(const struct scene *self, const struct summary *summary) {
+static bool is_worth_showing(const struct scene *self, const struct summary *summary) {
     if (summary->leadership == LEADERSHIP_NEVER)
         return false;
 
-    for (enum summary_number number = 0; number < SUMMARY_NUMBERS; number++) {
-        if (summary_value(summary, number) > 0 || has_just_begun(summary, number))
+    for (enum summary_metric metric = 0; metric < SUMMARY_METRIC_COUNT; metric++) {
+        if (summary_value(summary, metric) > 0 || has_just_begun(summary, metric))
             return true;
     }
 
     return has_had_command(self->d);
 }
 
-/* Writes one of the numbers.  With `explains` it says if the failover is the longest of several,
+/* Writes one of the numbers.  With `is_detailed` it says if the failover is the longest of several,
  * if the downtime can still rise, as it does when writes turn out to be lost, and whose it is. */
-static void describe(const struct summary *summary, enum summary_number number, bool explains,
+static void describe(const struct summary *summary, enum summary_metric metric, bool is_detailed,
                      struct text *out) {
-    if (explains && number == SUMMARY_FAILOVER && summary->failovers > 1)
+    if (is_detailed && metric == SUMMARY_FAILOVER && summary->failovers > 1)
         text_add(out, "longest ");
 
-    summary_describe_number(summary, number, out);
+    summary_describe_metric(summary, metric, out);
 
-    const bool can_rise = number == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary);
-    if (explains && (can_rise || has_just_begun(summary, number)))
+    const bool can_rise = metric == SUMMARY_DOWNTIME && summary_downtime_is_provisional(summary);
+    if (is_detailed && (can_rise || has_just_begun(summary, metric)))
         text_add(out, " so far");
-    if (explains && number == SUMMARY_DOWNTIME && summary->downtime_place != NULL)
+    if (is_detailed && metric == SUMMARY_DOWNTIME && summary->downtime_place != NULL)
         text_addf(out, " (%s)", summary->downtime_place);
 }
 
 /* Lays the numbers out from left to right, and wraps between two of them.  Draws them unless
  * `cells` is NULL.  Returns the number of rows that they take. */
-static int lay_out(const struct summary *summary, bool explains, struct rect rect,
+static int lay_out(const struct summary *summary, bool is_detailed, struct rect rect,
                    struct cells *cells) {
-    const enum summary_number end = summary->counts_writes ? SUMMARY_NUMBERS : SUMMARY_TIMES;
+    const enum summary_metric end =
+        summary->counts_writes ? SUMMARY_METRIC_COUNT : SUMMARY_TIME_METRIC_COUNT;
     const int gap = text_columns(SEPARATOR);
     int row = 0, col = 0;
 
-    for (enum summary_number number = 0; number < end; number++) {
-        struct text words = text_local(64);
-        describe(summary, number, explains, &words);
-        const int cols = text_columns(words.data);
+    for (enum summary_metric metric = 0; metric < end; metric++) {
+        struct text text = text_local(64);
+        describe(summary, metric, is_detailed, &text);
+        const int cols = text_columns(text.data);
         if (col > 0 && col + gap + cols > rect.cols) {
             row++;
             col = 0;
         }
 
-        const bool is_damage =
-            number >= SUMMARY_SPLIT_BRAIN &&
-            (summary_value(summary, number) > 0 || has_just_begun(summary, number));
+        const bool is_alarming =
+            metric >= SUMMARY_SPLIT_BRAIN &&
+            (summary_value(summary, metric) > 0 || has_just_begun(summary, metric));
         if (col > 0 && cells != NULL)
             cells_text(cells, rect, row, col, STYLE_FRAME, SEPARATOR);
         col += col > 0 ? gap : 0;
         if (cells != NULL)
-            cells_text(cells, rect, row, col, is_damage ? STYLE_BAD : STYLE_TITLE, words.data);
+            cells_text(cells, rect, row, col, is_alarming ? STYLE_BAD : STYLE_TITLE, text.data);
         col += cols;
     }
 
     return row + 1;
 }
 
-void main_numbers_draw(const struct scene *self, struct rect rect) {
+void main_metrics_draw(const struct scene *self, struct rect rect) {
     struct summary summary = summary_of(self->state, time_max(self->now_us, self->state->now_us));
 
     /* A time that is seen to grow needs no mark. */
-    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)
-        summary.goes_on[number] = has_just_begun(&summary, number);
-    if (rect.rows <= 0 || !has_news(self, &summary))
+    for (enum summary_metric metric = 0; metric < SUMMARY_TIME_METRIC_COUNT; metric++)
+        summary.is_ongoing[metric] = has_just_begun(&summary, metric);
+    if (rect.rows <= 0 || !is_worth_showing(self, &summary))
         return;
 
     /* The explanations are left out where they would cost a row. */
@@ -112,9 +113,9 @@ void main_numbers_draw(const struct scene *self, struct rect rect) {
 
     /* draw_lines() leaves a margin of one column on each side, which `rect` has already. */
     struct text brief = text_local(120);
-    const bool has_damage = summary.split_brain_us > 0 || summary.goes_on[SUMMARY_SPLIT_BRAIN] ||
-                            summary.lost_writes > 0;
+    const bool has_alarm = summary.split_brain_us > 0 || summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ||
+                           summary.lost_writes > 0;
     summary_describe(&summary, SUMMARY_SHORT | SUMMARY_WITH_LOST, &brief);
     draw_lines(self->cells, (struct rect){ rect.row, rect.col - 1, rect.rows, rect.cols + 2 }, 0,
-               has_damage ? STYLE_BAD : STYLE_TITLE, brief.data);
+               has_alarm ? STYLE_BAD : STYLE_TITLE, brief.data);
 }

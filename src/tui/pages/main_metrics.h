@@ -6,4 +6,4 @@
 
 /* Draws the numbers of the scene into the rows of `rect`, in brief if they do not fit otherwise. It
  * draws nothing until there has been a fault or some damage. */
-void main_numbers_draw(const struct scene *self, struct rect rect);
+void main_metrics_draw(const struct scene *self, struct rect rect);

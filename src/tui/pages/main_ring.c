@@ -31,7 +31,8 @@ enum {
     READABLE_US = 100000, /* real time; a faster message would only flicker */
 };
 
-static void put(const struct scene *self, struct stage_cell at, uint32_t rune, enum style style) {
+static void put(const struct scene *self, struct ring_layout_cell at, uint32_t rune,
+                enum style style) {
     cells_put(self->cells, self->rect, at.row, at.col, rune, style);
 }
 
@@ -43,18 +44,18 @@ static void put(const struct scene *self, struct stage_cell at, uint32_t rune, e
 static void draw_cut(const struct scene *self, int place, bool forward_ok, bool back_ok,
                      bool is_held) {
     static const int down[] = { 0, 1, 0, -1 }, right[] = { 1, 0, -1, 0 }; /* by edge */
-    const struct stage *stage = &self->stage;
-    const int cut = stage->cut[place];
-    const struct stage_cell at = stage->path[cut];
+    const struct ring_layout *layout = &self->layout;
+    const int cut = layout->cut[place];
+    const struct ring_layout_cell at = layout->path[cut];
 
     /* A corner counts as the end of the edge before it.  Cells are tall, so a vertical gap has
      * fewer of them. */
-    const int edge = at.corner ? (at.edge + 3) % 4 : at.edge;
-    const int gap = down[edge] != 0 && !at.corner ? 1 : 2;
+    const int edge = at.is_corner ? (at.edge + 3) % 4 : at.edge;
+    const int gap = down[edge] != 0 && !at.is_corner ? 1 : 2;
 
     for (int i = cut - gap; i <= cut + gap; i++) {
-        if (i >= stage->first[place] && i < stage->first[place + 1])
-            put(self, stage->path[i], ' ', STYLE_LINK);
+        if (i >= layout->first[place] && i < layout->first[place + 1])
+            put(self, layout->path[i], ' ', STYLE_LINK);
     }
 
     put(self, at, is_held ? U'‖' : U'✂', is_held ? STYLE_PAUSED : STYLE_CUT);
@@ -69,7 +70,7 @@ static void draw_cut(const struct scene *self, int place, bool forward_ok, bool 
 }
 
 void main_ring_draw_links(const struct scene *self) {
-    const struct stage *stage = &self->stage;
+    const struct ring_layout *layout = &self->layout;
     for (uint8_t node = 0; node < self->view->nodes; node++) {
         const uint8_t next = self->view->header.elect.next[node];
         const int place = scene_place(self, node);
@@ -80,19 +81,19 @@ void main_ring_draw_links(const struct scene *self) {
         const bool changes = forward_ok != cuts_reach(&self->cuts, node, next) ||
                              back_ok != cuts_reach(&self->cuts, next, node);
 
-        for (int i = stage->first[place]; i < stage->first[place + 1]; i++) {
-            const struct stage_cell at = stage->path[i];
+        for (int i = layout->first[place]; i < layout->first[place + 1]; i++) {
+            const struct ring_layout_cell at = layout->path[i];
             const uint32_t straight = (changes ? U"╌┊╌┊" : U"─│─│")[at.edge];
-            put(self, at, at.corner ? U"╭╮╯╰"[at.edge] : straight,
+            put(self, at, at.is_corner ? U"╭╮╯╰"[at.edge] : straight,
                 changes ? STYLE_KEY : STYLE_LINK);
         }
 
         /* A link that loses no message in either direction gets the sign of a pause instead. */
-        const bool is_held = (forward_ok || cuts_hold(&self->state->cuts, node, next)) &&
-                             (back_ok || cuts_hold(&self->state->cuts, next, node));
+        const bool is_held = (forward_ok || cuts_is_held(&self->state->cuts, node, next)) &&
+                             (back_ok || cuts_is_held(&self->state->cuts, next, node));
 
         if (changes)
-            put(self, stage->path[stage->cut[place]], '?', STYLE_KEY);
+            put(self, layout->path[layout->cut[place]], '?', STYLE_KEY);
         else if (!forward_ok || !back_ok)
             draw_cut(self, place, forward_ok, back_ok, is_held);
     }
@@ -101,35 +102,36 @@ void main_ring_draw_links(const struct scene *self) {
 /* ---- where a message is ---- */
 
 struct ring_message {
-    bool routine, dead;
-    bool discarded; /* it is dead although it has arrived, which is no fault */
+    bool is_routine, is_dropped;
+    bool is_discarded; /* it is dead although it has arrived, which is no fault */
     enum style style;
     int at; /* index in the route */
-    struct stage_route route;
+    struct ring_layout_route route;
 };
 
 /* Chooses the cells along which a message is drawn.  One of the built-in election goes round the
  * ring in the direction without a cut, else in the shorter one, else clockwise. */
-static void choose_route(const struct scene *self, const struct state_flight *flight,
-                         struct stage_route *out) {
-    const struct stage *stage = &self->stage;
+static void choose_route(const struct scene *self, const struct state_message *flight,
+                         struct ring_layout_route *out) {
+    const struct ring_layout *layout = &self->layout;
     const int from = scene_place(self, flight->from), to = scene_place(self, flight->to);
     /* For a program every link counts as cut, so that place_message() knows where to stop a message
      * that is cut off. */
-    if (self->programs) {
+    if (self->runs_programs) {
         const unsigned all_links = ~0u;
-        const bool clockwise = (from + 1) % stage->nodes == to;
-        if (clockwise || (to + 1) % stage->nodes == from)
-            stage_along(stage, from, to, clockwise ? STAGE_CLOCKWISE : STAGE_ANTICLOCKWISE,
-                        all_links, out);
+        const bool clockwise = (from + 1) % layout->nodes == to;
+        if (clockwise || (to + 1) % layout->nodes == from)
+            ring_layout_route_along(layout, from, to,
+                                    clockwise ? RING_LAYOUT_CLOCKWISE : RING_LAYOUT_ANTICLOCKWISE,
+                                    all_links, out);
         else
-            stage_across(stage, from, to, out);
+            ring_layout_route_direct(layout, from, to, out);
         return;
     }
 
     /* A bit for the link from each place, set if it is cut in that direction. */
     unsigned cut_forward = 0, cut_back = 0;
-    for (uint8_t node = 0; node < stage->nodes; node++) {
+    for (uint8_t node = 0; node < layout->nodes; node++) {
         const uint8_t next = self->view->header.elect.next[node];
         if (!state_reaches(self->state, node, next))
             cut_forward |= 1u << scene_place(self, node);
@@ -137,19 +139,19 @@ static void choose_route(const struct scene *self, const struct state_flight *fl
             cut_back |= 1u << scene_place(self, node);
     }
 
-    struct stage_route back;
-    stage_along(stage, from, to, STAGE_CLOCKWISE, cut_forward, out);
-    stage_along(stage, from, to, STAGE_ANTICLOCKWISE, cut_back, &back);
-    const bool whole = out->first_cut < 0; /* the route has no cut */
-    const bool back_whole = back.first_cut < 0;
-    if (whole == back_whole ? back.links < out->links : back_whole)
+    struct ring_layout_route back;
+    ring_layout_route_along(layout, from, to, RING_LAYOUT_CLOCKWISE, cut_forward, out);
+    ring_layout_route_along(layout, from, to, RING_LAYOUT_ANTICLOCKWISE, cut_back, &back);
+    const bool is_intact = out->first_cut < 0; /* the route has no cut */
+    const bool is_back_intact = back.first_cut < 0;
+    if (is_intact == is_back_intact ? back.links < out->links : is_back_intact)
         *out = back;
 }
 
 /* Is an earlier message still on the link of this one? */
-static bool is_behind_another(const struct state *state, const struct state_flight *flight) {
-    for (int i = 0; i < state->flight_count; i++) {
-        const struct state_flight *other = &state->flight[i];
+static bool is_behind_another(const struct state *state, const struct state_message *flight) {
+    for (int i = 0; i < state->in_flight_count; i++) {
+        const struct state_message *other = &state->in_flight[i];
         if (other->from == flight->from && other->to == flight->to && other->id < flight->id)
             return true;
     }
@@ -160,9 +162,9 @@ static bool is_behind_another(const struct state *state, const struct state_flig
 /* Works out where the message is now, whether it has died, and its style.  `reason` is why it
  * was dropped, or DROP_COUNT if it was not; out->routine must be set.  Returns false if it is
  * not shown. */
-static bool place_message(const struct scene *self, const struct state_flight *flight,
+static bool place_message(const struct scene *self, const struct state_message *flight,
                           enum drop_reason reason, struct ring_message *out) {
-    const int64_t whole_us = flight->due_us - flight->sent_us;
+    const int64_t transit_us = flight->due_us - flight->sent_us;
     const int64_t elapsed_us = self->now_us - flight->sent_us;
     const int64_t hop_us = self->view->header.elect.timers.hop_us, speed = speed_now(self->d);
     /* A hop takes less than READABLE_US of real time. */
@@ -173,70 +175,70 @@ static bool place_message(const struct scene *self, const struct state_flight *f
     if (flight->from >= self->view->nodes || flight->to >= self->view->nodes)
         return false;
     if (flight->from == flight->to ||
-        (!self->programs && flight->message == MESSAGE_ACKNOWLEDGEMENT))
+        (!self->runs_programs && flight->message == MESSAGE_ACKNOWLEDGEMENT))
         return false;
 
     /* It must have been sent, and its times must be fit for the arithmetic below. */
-    if (elapsed_us < 0 || whole_us <= 0 || whole_us > INT64_MAX / 1000)
+    if (elapsed_us < 0 || transit_us <= 0 || transit_us > INT64_MAX / 1000)
         return false;
-    if (out->routine && too_fast)
+    if (out->is_routine && too_fast)
         return false;
 
     /* Where it stops: at the receiver, before a cut, or half way. */
-    const struct stage_route *route = &out->route;
+    const struct ring_layout_route *route = &out->route;
     choose_route(self, flight, &out->route);
     const int end = route->count - 1;
     /* It was dropped at a cut, or is still travelling towards one. */
-    const bool cut_off =
+    const bool is_blocked =
         reason == DROP_PARTITION ||
         (reason == DROP_COUNT && !state_reaches(self->state, flight->from, flight->to));
     /* A program's route across the middle has no scissors, so its message stops half way. */
-    int stop = reason == DROP_LOSS || (cut_off && self->programs) ? end / 2 : end;
-    if (cut_off && route->first_cut > 0)
+    int stop = reason == DROP_LOSS || (is_blocked && self->runs_programs) ? end / 2 : end;
+    if (is_blocked && route->first_cut > 0)
         stop = route->first_cut - 1;
 
     /* It dies at its stop if that is short of the receiver, if it was dropped, or if a paused
      * receiver does not take it.  On a link that is held it only waits there. */
     const bool waits =
-        reason == DROP_COUNT && cuts_hold(&self->state->cuts, flight->from, flight->to);
-    const bool held = self->state->node[flight->to].paused && elapsed_us >= whole_us;
-    out->at = (int)(time_min(elapsed_us, whole_us) * end / whole_us);
+        reason == DROP_COUNT && cuts_is_held(&self->state->cuts, flight->from, flight->to);
+    const bool held = self->state->node[flight->to].paused && elapsed_us >= transit_us;
+    out->at = (int)(time_min(elapsed_us, transit_us) * end / transit_us);
     if (waits && out->at >= stop) {
         if (is_behind_another(self->state, flight))
             return false; /* the first one stands for all */
         out->at = stop;
     }
 
-    out->dead = !waits && out->at >= stop && (stop < end || reason != DROP_COUNT || held);
-    out->discarded = out->dead && reason != DROP_COUNT && drop_table[reason].arrived;
-    if (out->routine || out->discarded)
+    out->is_dropped = !waits && out->at >= stop && (stop < end || reason != DROP_COUNT || held);
+    out->is_discarded = out->is_dropped && reason != DROP_COUNT && drop_table[reason].arrived;
+    if (out->is_routine || out->is_discarded)
         out->style = STYLE_DIM;
-    else if (out->dead)
+    else if (out->is_dropped)
         out->style = STYLE_BAD;
-    else if (!self->programs)
-        out->style = look_of_message[flight->message].style;
+    else if (!self->runs_programs)
+        out->style = appearance_of_message[flight->message].style;
     else
-        out->style = look_of_status[self->status[flight->from]].style;
+        out->style = appearance_of_status[self->status[flight->from]].style;
 
-    if (!out->dead) {
+    if (!out->is_dropped) {
         /* It may arrive although both ways round are cut; then it is hidden between the cuts.  A
          * program's cuts are only possible ones (see choose_route()), and one that stops short
          * never gets to them.  Without a cut, last_cut is -1 and the last test holds. */
-        return self->programs || stop < end || out->at < route->first_cut ||
+        return self->runs_programs || stop < end || out->at < route->first_cut ||
                out->at > route->last_cut;
     }
 
-    if (out->routine && reason == DROP_DOWN)
+    if (out->is_routine && reason == DROP_DOWN)
         return false; /* the panel says enough */
     out->at = stop;
     /* Convert to cluster time.  A program's dead message stays for at most two hops, unless that
      * would be too short to see. */
     int64_t linger_us = LINGER_US / 1000 * speed;
-    if (self->programs && !too_fast)
+    if (self->runs_programs && !too_fast)
         linger_us = time_min(linger_us, 2 * hop_us);
 
     /* The time since it reached its stop. */
-    return elapsed_us - whole_us * stop / (end > 0 ? end : 1) < linger_us;
+    return elapsed_us - transit_us * stop / (end > 0 ? end : 1) < linger_us;
 }
 
 /* ---- how it looks ---- */
@@ -256,15 +258,15 @@ static bool is_clear(const struct scene *self, int row, int col, int cols) {
 /* Draws the trail behind a message: on the ring a short heavy line; across the middle, spaced
  * dots back to the sender.  It never covers text. */
 static void draw_trail(const struct scene *self, const struct ring_message *message) {
-    struct stage_cell last = message->route.cell[message->at];
+    struct ring_layout_cell last = message->route.cell[message->at];
     for (int i = message->at - 1; i >= 0; i--) {
-        const struct stage_cell at = message->route.cell[i];
+        const struct ring_layout_cell at = message->route.cell[i];
         /* Off the ring a dot goes into each new row, or else into every third column, with two
          * clear cells on each side. */
         if (at.edge != EDGE_NONE) {
             if (message->at - i > TRAIL_CELLS || !is_clear(self, at.row, at.col, 1))
                 return;
-            put(self, at, (at.corner ? U"┏┓┛┗" : U"━┃━┃")[at.edge], message->style);
+            put(self, at, (at.is_corner ? U"┏┓┛┗" : U"━┃━┃")[at.edge], message->style);
         } else if (at.row != last.row || abs(at.col - last.col) >= 3) {
             last = at;
             if (cells_at(self->cells, self->rect, at.row, at.col) == ' ' &&
@@ -278,17 +280,17 @@ static void draw_trail(const struct scene *self, const struct ring_message *mess
  * there is none.  A dead message's label moves less, so that it cannot slip past the scissors. */
 static bool draw_label(const struct scene *self, const struct ring_message *message,
                        const char *label) {
-    const struct stage_cell at = message->route.cell[message->at];
+    const struct ring_layout_cell at = message->route.cell[message->at];
     /* The label is centred on the message, and may move `reach` columns to either side. */
-    const int cols = text_columns(label), reach = cols / 2 + (message->dead ? 1 : 3);
-    const int margin = self->programs; /* a built-in message may touch the panel it leaves */
+    const int cols = text_columns(label), reach = cols / 2 + (message->is_dropped ? 1 : 3);
+    const int margin = self->runs_programs; /* a built-in message may touch the panel it leaves */
     for (int i = 0; i <= 2 * reach; i++) {
         /* The offsets from the centre are 0, -1, 1, -2, 2 and so on.  Neither end of the label
          * may lie on a node's panel, which is drawn later and would cover it. */
         const int col = at.col - cols / 2 + (i % 2 == 0 ? i / 2 : -(i + 1) / 2);
         if (!is_clear(self, at.row, col, cols) ||
-            stage_is_panel(&self->stage, at.row, col - margin) ||
-            stage_is_panel(&self->stage, at.row, col + cols - 1 + margin))
+            ring_layout_is_panel(&self->layout, at.row, col - margin) ||
+            ring_layout_is_panel(&self->layout, at.row, col + cols - 1 + margin))
             continue;
 
         cells_text(self->cells, self->rect, at.row, col, message->style, label);
@@ -301,45 +303,46 @@ static bool draw_label(const struct scene *self, const struct ring_message *mess
 /* Is this message of the built-in election drawn as a heartbeat?  The same kind of message also
  * asks for votes.  It is a heartbeat if its origin leads, or had its lease when the message
  * left. */
-static bool is_heartbeat(const struct scene *self, const struct state_flight *flight) {
-    if (self->programs || flight->message != MESSAGE_HEARTBEAT)
+static bool is_heartbeat(const struct scene *self, const struct state_message *flight) {
+    if (self->runs_programs || flight->message != MESSAGE_HEARTBEAT)
         return false;
     const struct state_node *origin = &self->state->node[flight->origin];
-    return state_leads(self->state, flight->origin, self->now_us) ||
-           (origin->role != ROLE_CANDIDATE && origin->leased_us != TIME_PAST &&
-            flight->left_us >= origin->leased_us);
+    return state_is_leader(self->state, flight->origin, self->now_us) ||
+           (origin->role != ROLE_CANDIDATE && origin->lease_granted_us != TIME_PAST &&
+            flight->origin_sent_us >= origin->lease_granted_us);
 }
 
 /* Draws a message with the longest label that fits: "◉ B ●●○" (origin and votes) or the type of
  * a program's message, and at least its glyph.  `reason` is as for place_message().  It is
  * skipped unless its being routine equals `routine`, so that the caller can draw in two passes. */
-static void draw_message(const struct scene *self, const struct state_flight *flight,
+static void draw_message(const struct scene *self, const struct state_message *flight,
                          enum drop_reason reason, bool routine) {
     struct ring_message message;
-    message.routine = self->programs &&
-                      (flight->routine ||
-                       view_is_routine(self->view, flight->from, flight->word, flight->sent_us));
-    if (message.routine != routine || !place_message(self, flight, reason, &message))
+    message.is_routine = self->runs_programs &&
+                         (flight->routine ||
+                          view_is_routine(self->view, flight->from, flight->type, flight->sent_us));
+    if (message.is_routine != routine || !place_message(self, flight, reason, &message))
         return;
 
-    const bool heartbeat = is_heartbeat(self, flight), news = !routine && !message.dead;
+    const bool heartbeat = is_heartbeat(self, flight), is_notable = !routine && !message.is_dropped;
     const uint8_t votes = set_count(flight->votes);
-    const char *glyph = self->programs ? "•" : look_of_message[flight->message].glyph;
+    const char *glyph = self->runs_programs ? "•" : appearance_of_message[flight->message].glyph;
     if (heartbeat)
         glyph = "♥";
-    if (message.dead)
-        glyph = message.discarded ? "∅" : "✗";
-    if (news)
+    if (message.is_dropped)
+        glyph = message.is_discarded ? "∅" : "✗";
+    if (is_notable)
         draw_trail(self, &message);
 
     /* A program's type of message is cut to 14 columns. */
-    const char *label = self->programs
-                            ? text_temp("%s%.14s", message.dead ? "✗ " : "", flight->word)
+    const char *label = self->runs_programs
+                            ? text_temp("%s%.14s", message.is_dropped ? "✗ " : "", flight->type)
                             : text_temp("%s %s", glyph, node_name(flight->origin));
     /* A heartbeat collects votes on its way round.  Show them as dots, one for each that is
      * needed, or if that does not fit as a count out of all nodes that may vote. */
-    if (!self->programs && flight->message == MESSAGE_HEARTBEAT && self->need > 0) {
-        const char *dots = text_temp("%s %s", label, figure_dots(votes, self->need).data);
+    if (!self->runs_programs && flight->message == MESSAGE_HEARTBEAT && self->votes_needed > 0) {
+        const char *dots =
+            text_temp("%s %s", label, panel_format_vote_dots(votes, self->votes_needed).data);
         const char *digits =
             text_temp("%s %u/%u", label, votes, set_count(state_voters(self->state)));
         if (draw_label(self, &message, dots) || draw_label(self, &message, digits))
@@ -355,9 +358,9 @@ void main_ring_draw_messages(const struct scene *self) {
      * oldest that still travels before the last that died. */
     const struct view *view = self->view;
     for (int routine = 0; routine <= 1; routine++) {
-        for (int i = 0; i < self->state->flight_count; i++)
-            draw_message(self, &self->state->flight[i], DROP_COUNT, routine);
-        for (int i = view->end_count; i-- > 0;)
-            draw_message(self, &view->end[i].flight, view->end[i].reason, routine);
+        for (int i = 0; i < self->state->in_flight_count; i++)
+            draw_message(self, &self->state->in_flight[i], DROP_COUNT, routine);
+        for (int i = view->drop_count; i-- > 0;)
+            draw_message(self, &view->drops[i].flight, view->drops[i].reason, routine);
     }
 }

@@ -29,10 +29,10 @@
 #include "tui/subject_tui.h"
 #include "tui/widgets/touch.h"
 
-static char sources[MENU_ROWS_MAX][TYPED_BYTES]; /* what each row opens */
+static char sources[MENU_ROWS_MAX][PROMPT_LINE_BYTES]; /* what each row opens */
 
 static void open_scenario(struct dashboard *d, const struct menu *menu) {
-    next_open(d, sources[menu->at]);
+    next_run_open(d, sources[menu->cursor]);
 }
 
 /* Adds a row for a scenario, with `mark` before its name, if it matches `search`.  *section is
@@ -49,7 +49,7 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
         menu_add(menu, scenario->section, "")->kind = MENU_HEADING;
 
     *section = scenario->section;
-    text_copy(sources[menu->count], TYPED_BYTES, scenario->name);
+    text_copy(sources[menu->count], PROMPT_LINE_BYTES, scenario->name);
     /* A touch screen lists titles; a name is only of use to somebody who can type it. */
     if (touch_is_on() && scenario->title[0] != '\0')
         menu_add(menu, mark + strspn(mark, " "), scenario->title);
@@ -60,7 +60,7 @@ static bool add_row(struct menu *menu, const char *search, const struct builtin 
 
 /* Adds the *.ring files of the working directory that match `search`.  A comment in a file's
  * first line is its title. */
-static void add_own_files(struct menu *menu, const char *search) {
+static void add_local_files(struct menu *menu, const char *search) {
     const char *section = "";
     glob_t files;
     if (glob("*.ring", 0, NULL, &files) != 0)
@@ -72,8 +72,9 @@ static void add_own_files(struct menu *menu, const char *search) {
         struct stat status;
         size_t length;
         /* Pass over all but readable regular files whose name fits. */
-        if (strlen(path) >= TYPED_BYTES || stat(path, &status) != 0 || !S_ISREG(status.st_mode) ||
-            setup_read(path, line, sizeof line - 1, &length) != EXIT_HOLDS)
+        if (strlen(path) >= PROMPT_LINE_BYTES || stat(path, &status) != 0 ||
+            !S_ISREG(status.st_mode) ||
+            setup_read(path, line, sizeof line - 1, &length) != EXIT_PASS)
             continue;
 
         /* Keep the first line if it is a comment, and else nothing; the title follows the "# ". */
@@ -109,31 +110,31 @@ static void fill(struct menu *menu, const char *search) {
             at = menu->count - 1;
     }
 
-    add_own_files(menu, search);
+    add_local_files(menu, search);
     if (menu->count == 0)
         menu_add(menu, "no match", "")->kind = MENU_NOTE;
     /* Else row 1, below the first heading; or row 0 if the note is all there is. */
-    menu->at = at > 0 ? at : menu->count > 1;
+    menu->cursor = at > 0 ? at : menu->count > 1;
 }
 
-void menu_library(struct dashboard *d) {
+void menu_examples(struct dashboard *d) {
     menu_open(d, "library: ✓ done, ▸ next", open_scenario, fill);
 }
 
-static void add_gallery(struct menu *menu) {
-    for (int i = 0; i < gallery_count - GALLERY_HIDDEN; i++)
-        menu_add(menu, gallery[i].name, gallery[i].title);
+static void add_example_programs(struct menu *menu) {
+    for (int i = 0; i < example_program_count - HIDDEN_EXAMPLE_PROGRAMS; i++)
+        menu_add(menu, example_programs[i].name, example_programs[i].title);
 }
 
 /* Restarts the run with the chosen election.  Row 0 is the built-in one, which needs no program. */
 static void choose_election(struct dashboard *d, const struct menu *menu) {
-    struct settings over;
+    struct settings overrides;
     struct statement_error error;
     /* The name is one of our own, so the error is not looked at. */
-    settings_init(&over);
-    settings_set(&over, SETTING_PROGRAM, menu->at == 0 ? "none" : gallery[menu->at - 1].name,
-                 &error);
-    next_again(d, &over);
+    settings_init(&overrides);
+    settings_set(&overrides, SETTING_PROGRAM,
+                 menu->cursor == 0 ? "none" : example_programs[menu->cursor - 1].name, &error);
+    next_run_restart(d, &overrides);
 }
 
 void menu_elections(struct dashboard *d) {
@@ -141,33 +142,33 @@ void menu_elections(struct dashboard *d) {
     struct menu *menu =
         menu_open(d, "restart with another election algorithm", choose_election, NULL);
     menu_add(menu, "ringleader", "The built-in ring election, with a quorum and leases.");
-    add_gallery(menu);
+    add_example_programs(menu);
 }
 
 /* Starts the chosen world; a row's name is an argument of the `:beside` command.  The last row
  * instead opens the prompt, for the user to type one. */
-static void choose_world(struct dashboard *d, const struct menu *menu) {
-    struct settings over;
+static void choose_comparison(struct dashboard *d, const struct menu *menu) {
+    struct settings overrides;
     struct statement_error error;
     /* The names are our own, so the error is not looked at. */
-    if (menu->at == menu->count - 1)
+    if (menu->cursor == menu->count - 1)
         prompt_begin(d, "beside ");
-    else if (second_run_parse(&over, menu->row[menu->at].name, &error))
-        worlds_choose(d, &over);
+    else if (comparison_parse(&overrides, menu->row[menu->cursor].name, &error))
+        compare_mode_choose(d, &overrides);
 }
 
 static void offer_simulated(struct menu *menu) {
     for (int i = 0; i < QUORUM_COUNT; i++)
         menu_add(menu, text_temp("quorum %s", quorum_table[i].name),
                  text_temp("The built-in election: %s", quorum_table[i].help));
-    add_gallery(menu);
+    add_example_programs(menu);
 }
 
-void menu_worlds(struct dashboard *d) {
+void menu_comparison(struct dashboard *d) {
     const struct subject *subject = d->session->header.subject;
     const struct catalog *catalog = subject_session_of(subject)->catalog;
     struct menu *menu =
-        menu_open(d, "choose a second cluster; it gets the same faults", choose_world, NULL);
+        menu_open(d, "choose a second cluster; it gets the same faults", choose_comparison, NULL);
 
     for (int i = 0; catalog != NULL && catalog->entries[i].name != NULL; i++)
         menu_add(menu, catalog->entries[i].name, catalog->entries[i].title);

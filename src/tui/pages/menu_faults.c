@@ -1,8 +1,8 @@
 /* The menu of further faults for the selected node.
  *
  * The name of a row is the statement that it plays, so a menu also teaches the language of
- * scenarios.  statement_suits() decides which statements what is under test can have; the code here
- * only leaves out those that would change nothing now. */
+ * scenarios.  statement_validate() decides which statements what is under test can have; the code
+ * here only leaves out those that would change nothing now. */
 #include "tui/pages/menu_faults.h"
 
 #include <string.h>
@@ -27,11 +27,11 @@
 #define LINK_FAMILIES (1u << FAMILY_LINK | 1u << FAMILY_NETWORK)
 
 static void on_choice(struct dashboard *d, const struct menu *menu) {
-    const char *line = menu->row[menu->at].name;
+    const char *line = menu->row[menu->cursor].name;
     struct statement statement;
     struct statement_error error;
     if (statement_parse(line, strlen(line), d->view->nodes, &statement, &error))
-        prompt_play(d, line);
+        prompt_execute(d, line);
     else
         prompt_begin(d, line);
 }
@@ -42,24 +42,24 @@ static bool has_effect(const struct view *view, const struct text *line) {
     struct statement_error error;
     const struct command *command = &statement.command;
     if (!statement_parse(line->data, line->length, view->nodes, &statement, &error) ||
-        !statement_suits(&statement, &view->header, &error))
+        !statement_validate(&statement, &view->header, &error))
         return false;
 
-    if (command->kind == COMMAND_OWN && !command_has(command, ENDS_FAULT) &&
-        set_is_empty(set_and(command->who, state_live(view->state))))
+    if (command->kind == COMMAND_CUSTOM && !command_has(command, ENDS_FAULT) &&
+        set_is_empty(set_intersect(command->nodes, state_live(view->state))))
         return false;
     return !state_reflects(view->state, command);
 }
 
 void fault_menu_offer(const struct fault_menu *menu, const char *pattern, const char *help) {
-    const bool has_leader = set_has(state_awake(menu->view->state), menu->leader);
-    const struct form_words words = {
+    const bool has_leader = set_has(state_running(menu->view->state), menu->leader);
+    const struct fault_params placeholders = {
         .target = node_name(menu->node),
         .leader = has_leader ? node_name(menu->leader) : NULL,
         .step = "1h",
     };
     struct text line = text_local(sizeof menu->rows->row[0].name);
-    if (!form_words_fill(&words, pattern, "", &line))
+    if (!fault_params_expand(&placeholders, pattern, "", &line))
         return;
 
     if (line.data[line.length - 1] == ' ' || has_effect(menu->view, &line))
@@ -82,17 +82,17 @@ static void offer_repairs(const struct fault_menu *menu) {
         fault_menu_offer(menu, "revive {target}", "what is down in it starts again");
     if (set_has(menu->view->state->partly_paused, menu->node))
         fault_menu_offer(menu, "resume {target}", "what hangs in it continues");
-    if (set_has(menu->view->story.bad_disks, menu->node))
+    if (set_has(menu->view->incident.bad_disks, menu->node))
         fault_menu_offer(menu, "disk {target} works", "its disk works again");
     if (menu->view->state->clock_offset_us[menu->node] != 0)
         fault_menu_offer(menu, "clock {target} resync", "its clock shows the true time again");
 }
 
 /* Offers those of the subject's own commands that need nothing but a node. */
-static void offer_own_commands(const struct fault_menu *menu) {
+static void offer_subject_commands(const struct fault_menu *menu) {
     const struct command_info *row = subject_trace_of(menu->view->header.subject)->commands;
     for (; row != NULL && row->word != NULL; row++) {
-        if (row->shape == SHAPE_WHO)
+        if (row->shape == SHAPE_NODES)
             fault_menu_offer(menu, text_temp("%s {target}", row->word), row->help);
     }
 }
@@ -100,19 +100,20 @@ static void offer_own_commands(const struct fault_menu *menu) {
 /* Offers the rows of the table whose families have a bit in `families`. */
 static void offer_rows(const struct fault_menu *menu, unsigned families) {
     const struct subject *subject = menu->view->header.subject;
-    const struct fault_form *form;
+    const struct fault_template *form;
 
-    for (int i = 0; (form = fault_form_at(subject, i)) != NULL; i++) {
-        if (form->meaning != NULL && (families >> form->family & 1) != 0 &&
-            fault_form_suits(form, subject))
-            fault_menu_offer(menu, form->offer != NULL ? form->offer : form->begin, form->meaning);
+    for (int i = 0; (form = fault_template_at(subject, i)) != NULL; i++) {
+        if (form->description != NULL && (families >> form->family & 1) != 0 &&
+            fault_template_applies_to(form, subject))
+            fault_menu_offer(menu, form->menu_command != NULL ? form->menu_command : form->inject,
+                             form->description);
     }
 }
 
-void menu_faults(struct dashboard *d) {
+void fault_menu_open(struct dashboard *d) {
     const char *title = text_temp("more faults for %s", node_name(d->selected));
     const struct subject_tui *tui = subject_tui_of(d->view->header.subject);
-    const bool leads = state_leads(d->view->state, d->selected, d->now_us);
+    const bool leads = state_is_leader(d->view->state, d->selected, d->now_us);
     const struct fault_menu menu = {
         .view = d->view,
         .node = d->selected,
@@ -122,7 +123,7 @@ void menu_faults(struct dashboard *d) {
 
     offer_repairs(&menu);
     if (tui->offer_faults == NULL)
-        offer_own_commands(&menu);
+        offer_subject_commands(&menu);
 
     offer_rows(&menu, ~LINK_FAMILIES);
     if (tui->offer_faults != NULL)

@@ -31,7 +31,7 @@
 
 enum { TIME_COLS = 8, TEXT_COL = 11, LINE_BYTES = 320 };
 
-static uint64_t seen; /* the view's count of lines at the last frame */
+static uint64_t last_line_count; /* the view's count of lines at the last frame */
 
 /* Adds the description of a line.  A message is described once for all its receivers.  The
  * built-in election's messages are listed only when a node bypasses the ring. */
@@ -60,7 +60,7 @@ static bool matches(const struct view *view, const struct view_line *line, const
 struct event_list {
     const struct view *view;
     int count;
-    const struct view_line *line[VIEW_NOTABLE_MAX];
+    const struct view_line *line[VIEW_LOG_MAX];
 };
 
 /* Collects the lines that match the filter ("" matches all), newest first. */
@@ -77,18 +77,18 @@ static struct event_list events_matching(const struct view *view, const char *fi
 }
 
 /* Is this line's event one of those that make up the picked step of the story? */
-static bool is_in_picked_step(const struct dashboard *d, const struct view_line *line) {
-    if (!d->story_cursor.picked || line->event.seq == 0)
+static bool is_in_selected_step(const struct dashboard *d, const struct view_line *line) {
+    if (!d->incident_cursor.is_selected || line->event.seq == 0)
         return false;
-    const struct story_step *step = &d->story_cursor.story.step[d->story_cursor.at];
-    return line->event.seq - 1 >= step->first && line->event.seq - 1 <= step->last;
+    const struct incident_step *step = &d->incident_cursor.incident.steps[d->incident_cursor.step];
+    return line->event.seq - 1 >= step->first_event && line->event.seq - 1 <= step->last_event;
 }
 
 /* Formats a time in seconds, "12.345", or from 10000 s on, where that is too long, "2:46:40". */
 static struct short_text time_of(int64_t t_us) {
     const int64_t ms = time_max(t_us, 0) / US_PER_MS;
     if (ms >= 10000000)
-        return words_hours(t_us);
+        return compact_hours(t_us);
     return short_format("%d.%03d", (int)(ms / 1000), (int)(ms % 1000));
 }
 
@@ -96,27 +96,27 @@ static struct short_text time_of(int64_t t_us) {
  * takes; with `cells` NULL it only counts them. */
 static int draw_entry(const struct view *view, const struct view_line *line, struct rect rect,
                       int row, struct cells *cells) {
-    /* The time ends before TIME_COLS, and the glyph is 2 columns before the text.  `words`
+    /* The time ends before TIME_COLS, and the glyph is 2 columns before the text.  `text_area`
      * begins one column early, for the margin of draw_lines(). */
-    const struct rect words = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
-                                rect.cols - TEXT_COL + 1 };
+    const struct rect text_area = { rect.row, rect.col + TEXT_COL - 1, rect.rows,
+                                    rect.cols - TEXT_COL + 1 };
     const struct glyph glyph = subject_glyph(view->header.subject, &line->event);
-    const bool whole = glyph.style == STYLE_BAD || glyph.style == STYLE_TITLE ||
-                       glyph.style == STYLE_LEADER ||
-                       glyph.style == STYLE_DIM; /* these also colour the words */
+    const bool colours_text = glyph.style == STYLE_BAD || glyph.style == STYLE_TITLE ||
+                              glyph.style == STYLE_LEADER ||
+                              glyph.style == STYLE_DIM; /* these also colour the words */
     struct text text = text_local(LINE_BYTES);
     add_line(view, line, &text);
-    if (line->times > 1)
-        text_addf(&text, "  ×%u, last %s", line->times, time_of(line->last_us).data);
+    if (line->repeat_count > 1)
+        text_addf(&text, "  ×%u, last %s", line->repeat_count, time_of(line->last_us).data);
 
     if (cells != NULL) {
         draw_text_right(cells, rect, row, TIME_COLS, STYLE_DIM, time_of(line->event.t_us).data);
         cells_text(cells, rect, row, TEXT_COL - 2, glyph.style, glyph.symbol);
-        draw_lines(cells, words, row, whole ? glyph.style : STYLE_PLAIN, text.data);
+        draw_lines(cells, text_area, row, colours_text ? glyph.style : STYLE_PLAIN, text.data);
     }
 
     /* The rows that the text wraps into, without the two margins. */
-    return draw_wrapped_rows(text.data, words.cols - 2);
+    return draw_wrapped_rows(text.data, text_area.cols - 2);
 }
 
 /* Draws the list without its `back` newest lines, from the bottom up; if there are few, they
@@ -134,8 +134,8 @@ static void draw_list(const struct dashboard *d, const struct event_list *list, 
         row -= draw_entry(list->view, list->line[i], rect, 0, NULL);
         draw_entry(list->view, list->line[i], rect, row, cells);
         /* The picked step is of d->view, not of a second cluster that is shown beside it. */
-        if (list->view == d->view && is_in_picked_step(d, list->line[i]))
-            cells_mark(cells, rect, row, 0, TIME_COLS + 1, true);
+        if (list->view == d->view && is_in_selected_step(d, list->line[i]))
+            cells_set_reverse(cells, rect, row, 0, TIME_COLS + 1, true);
     }
 }
 
@@ -154,21 +154,21 @@ void events_draw(const struct dashboard *d, const struct view *view, struct rect
 /* Draws the sheet.  Unlike other sheets it counts its `top` from the end: that is the number of
  * lines scrolled out below. */
 static void draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    struct sheet_state *at = page_sheet_state(d, &events_page);
-    const struct event_list list = events_matching(d->view, at->search.text);
+    struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
+    const struct event_list list = events_matching(d->view, scroll_state->search.text);
     const struct rect outer = draw_narrowed(layout->body, SHEET_COLS);
     /* Only its size is used: that inside the frame. */
     const struct rect inner = { 0, 0, outer.rows - 2, outer.cols - 2 };
-    const bool filtered = at->search.length > 0;
-    struct text note = text_local(TYPED_BYTES + 64);
+    const bool filtered = scroll_state->search.length > 0;
+    struct text note = text_local(PROMPT_LINE_BYTES + 64);
 
     /* New lines must not move old ones that are being read.  With a filter it is not known how
      * many of them match.  If the count has gone down, as after a jump into the past, the
      * unsigned difference is huge and is ignored. */
-    const uint64_t added = d->view->notable_count - seen;
-    if (at->top > 0 && !filtered && added <= VIEW_NOTABLE_MAX)
-        at->top += (int)added;
-    seen = d->view->notable_count;
+    const uint64_t added = d->view->log_total - last_line_count;
+    if (scroll_state->top > 0 && !filtered && added <= VIEW_LOG_MAX)
+        scroll_state->top += (int)added;
+    last_line_count = d->view->log_total;
 
     /* It scrolls until the oldest line is at the top. */
     int top_max = list.count;
@@ -178,40 +178,41 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
             break;
     }
 
-    const int top = clamp(at->top, 0, top_max);
-    at->top = top;
+    const int top = clamp(scroll_state->top, 0, top_max);
+    scroll_state->top = top;
 
     if (filtered)
-        text_addf(&note, "/%s  %d of %d", at->search.text, list.count, view_log_count(d->view));
+        text_addf(&note, "/%s  %d of %d", scroll_state->search.text, list.count,
+                  view_log_count(d->view));
     if (top > 0)
         text_addf(&note, "%s%d newer below", filtered ? "  " : "", top);
     const struct rect rect = draw_sheet(cells, outer, "events", note.data);
     draw_list(d, &list, top, rect, cells);
     if (list.count == 0)
-        draw_text_cut(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
-                      filtered ? touch_hint("no line contains this; Esc shows all again").data
-                               : "nothing has happened yet");
+        draw_text_truncated(cells, rect, 0, 3, rect.cols - 4, STYLE_DIM,
+                            filtered ? touch_hint("no line contains this; Esc shows all again").data
+                                     : "nothing has happened yet");
     /* While the filter is typed, show it in the message row. */
-    if (search_lies_on(d, &events_page))
-        line_draw(&at->search, '/', LINE_NO_ERROR, layout->message, cells);
+    if (search_is_open_on(d, &events_page))
+        line_draw(&scroll_state->search, '/', LINE_NO_ERROR, layout->message, cells);
 }
 
 /* Adds what a screen reader says: the lowest line that is shown. */
-static void speak(const struct dashboard *d, struct text *out) {
-    const struct sheet_state *at = page_sheet_state(d, &events_page);
-    const struct event_list list = events_matching(d->view, at->search.text);
-    if (at->top >= list.count)
+static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {
+    const struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
+    const struct event_list list = events_matching(d->view, scroll_state->search.text);
+    if (scroll_state->top >= list.count)
         return;
-    text_addf(out, "%s: ", short_time(list.line[at->top]->event.t_us).data);
-    add_line(d->view, list.line[at->top], out);
+    text_addf(out, "%s: ", short_time(list.line[scroll_state->top]->event.t_us).data);
+    add_line(d->view, list.line[scroll_state->top], out);
 }
 
 /* Scrolls the sheet to the newest event of the picked step, if any. */
 static bool open_events(struct dashboard *d) {
-    seen = d->view->notable_count;
+    last_line_count = d->view->log_total;
     /* From the oldest to the newest line, so that the newest match wins. */
     for (int i = view_log_count(d->view); i-- > 0;) {
-        if (is_in_picked_step(d, view_log_at(d->view, i)))
+        if (is_in_selected_step(d, view_log_at(d->view, i)))
             page_sheet_state(d, &events_page)->top = i;
     }
     return true;
@@ -219,25 +220,25 @@ static bool open_events(struct dashboard *d) {
 
 /* Scrolls by the lines of the key; the sign is reversed because `top` counts from the end. */
 static void scroll(struct dashboard *d) {
-    struct sheet_state *at = page_sheet_state(d, &events_page);
+    struct sheet_state *scroll_state = page_sheet_state(d, &events_page);
     /* draw() applies the real upper limit. */
-    at->top = clamp(at->top - key_lines(d), 0, INT16_MAX);
+    scroll_state->top = clamp(scroll_state->top - key_lines(d), 0, INT16_MAX);
 }
 
 static const struct key keys[] = {
     { "/", search_open, "filter", .help = "show only lines that contain a text" },
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
-      .also = KEYS_SCROLL_ALSO },
+      .aliases = KEYS_SCROLL_ALIASES },
     { 0 },
 };
 
 const struct page events_page = {
     .title = "Events",
     .kind = PAGE_SHEET,
-    .yields_to_faults = true,
+    .passes_fault_keys = true,
     .key = { "e", key_page, "events", "list every event", .rank = 6 },
     .keys = keys,
     .draw = draw,
     .open = open_events,
-    .speak = speak,
+    .describe_for_screen_reader = describe_for_screen_reader,
 };

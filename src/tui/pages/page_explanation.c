@@ -21,7 +21,7 @@
 #include "tui/model/dashboard.h"
 #include "tui/model/playback.h"
 #include "tui/model/playhead.h"
-#include "tui/pages/pages.h" /* why_page */
+#include "tui/pages/pages.h" /* explanation_page */
 #include "core/describe/explanation.h"
 #include "core/describe/explanation_failover.h"
 #include "core/describe/explanation_node.h"
@@ -36,8 +36,8 @@ static struct {
     bool shows_rule;  /* the user has asked for the rule and all of its conditions */
     int64_t shown_us; /* when it was asked */
     size_t number;    /* of the event to ask about, too; SIZE_MAX: there is none */
-    char question[64], cause[WHY_TEXT_BYTES], event_heading[96];
-    struct why of_node, of_event;
+    char title[64], cause[EXPLANATION_TEXT_BYTES], event_heading[96];
+    struct explanation node_explanation, event_explanation;
 } state;
 
 static const char none_yet[] = "nothing has happened to this node yet";
@@ -50,43 +50,44 @@ static bool explains_events(const struct dashboard *d) {
 /* Selects the node and works out why it leads or does not at the moment shown, and forgets the
  * event asked about before.  Of an election whose rules we do not know, it asks what the node
  * says. */
-static void ask_status(struct dashboard *d, uint8_t node) {
-    struct text question = text_in(state.question, sizeof state.question);
-    struct text cause = text_in(state.cause, sizeof state.cause);
-    const bool leads = state_leads(d->view->state, node, d->now_us);
+static void explain_role(struct dashboard *d, uint8_t node) {
+    struct text title = text_init(state.title, sizeof state.title);
+    struct text cause = text_init(state.cause, sizeof state.cause);
+    const bool leads = state_is_leader(d->view->state, node, d->now_us);
 
     d->selected = node;
     state.node = node;
     state.shown_us = d->now_us;
     state.number = SIZE_MAX;
     /* Scroll the sheet to its top. */
-    page_sheet_state(d, &why_page)->top = 0;
-    state.of_event.count = 0;
+    page_sheet_state(d, &explanation_page)->top = 0;
+    state.event_explanation.count = 0;
     if (explains_events(d))
-        why_cause(d->view, node, &cause);
-    why_node(d->view, node, d->now_us, &state.of_node);
+        explanation_describe_failover(d->view, node, &cause);
+    explanation_for_node(d->view, node, d->now_us, &state.node_explanation);
     text_copy(state.event_heading, sizeof state.event_heading,
-              playhead_none_before(d->playhead, none_yet));
+              playhead_no_earlier_message(d->playhead, none_yet));
     if (!explains_events(d))
-        text_addf(&question, "what has %s logged?", node_name(node));
+        text_addf(&title, "what has %s logged?", node_name(node));
     else if (!d->view->header.subject->has_known_rules)
-        text_addf(&question, "what does %s say?", node_name(node));
+        text_addf(&title, "what does %s say?", node_name(node));
     else
-        text_addf(&question, "why does %s%s lead?", node_name(node), leads ? "" : " not");
+        text_addf(&title, "why does %s%s lead?", node_name(node), leads ? "" : " not");
 }
 
 /* Works out why event `number` happened.  Its heading says how long before or after the moment
  * of the question that was. */
-static void ask_event(struct dashboard *d, size_t number) {
+static void explain_event(struct dashboard *d, size_t number) {
     const struct event event = dashboard_event(d, number);
     const int64_t apart_us = time_minus(event.t_us, state.shown_us);
-    why_look(&d->playhead->history, d->page_cursor, number, &state.of_event);
+    explanation_from_history(&d->playhead->history, d->page_cursor, number,
+                             &state.event_explanation);
 
-    struct text heading = text_in(state.event_heading, sizeof state.event_heading);
-    page_sheet_state(d, &why_page)->top = 0;
+    struct text heading = text_init(state.event_heading, sizeof state.event_heading);
+    page_sheet_state(d, &explanation_page)->top = 0;
     state.number = number;
     /* Less than a millisecond apart is not worth a mention. */
-    text_addf(&heading, "at %s", words_moment(event.t_us).data);
+    text_addf(&heading, "at %s", compact_timestamp(event.t_us).data);
     if (apart_us >= US_PER_MS)
         text_addf(&heading, ", %s later", short_time(apart_us).data);
     if (apart_us <= -US_PER_MS)
@@ -94,39 +95,40 @@ static void ask_event(struct dashboard *d, size_t number) {
 }
 
 /* Asks about the node's status, and about the last thing that happened to it. */
-static void ask_node(struct dashboard *d, uint8_t node) {
+static void explain_node(struct dashboard *d, uint8_t node) {
     const size_t end = dashboard_shown_events(d);
-    ask_status(d, node);
+    explain_role(d, node);
     if (end == 0 || !explains_events(d))
         return;
 
-    const size_t last =
-        why_find(&d->playhead->history, end, end, node, HISTORY_BACKWARD, WHY_STEPS_TURNS);
+    const size_t last = explanation_find_event(&d->playhead->history, end, end, node,
+                                               HISTORY_BACKWARD, EXPLANATION_FILTER_CHANGES);
     if (last < end)
-        ask_event(d, last);
+        explain_event(d, last);
 }
 
 /* Asks why several `leaders` lead at once: about the one with the latest term, and about the
  * last violation, if there was one. */
-static void ask_split(struct dashboard *d, struct node_set leaders) {
+static void explain_split_brain(struct dashboard *d, struct node_set leaders) {
     const size_t end = dashboard_shown_events(d);
-    ask_status(d, state_leader(d->view->state, d->now_us));
-    text_format(state.question, sizeof state.question, "why do %s lead at once?",
-                words_names(leaders).data);
+    explain_role(d, state_leader(d->view->state, d->now_us));
+    text_format(state.title, sizeof state.title, "why do %s lead at once?",
+                compact_names(leaders).data);
     size_t at = end;
 
     do {
-        at = why_find(&d->playhead->history, at, end, NODE_NONE, HISTORY_BACKWARD, WHY_STEPS_TURNS);
+        at = explanation_find_event(&d->playhead->history, at, end, NODE_NONE, HISTORY_BACKWARD,
+                                    EXPLANATION_FILTER_CHANGES);
         if (at == end)
             return;
     } while (dashboard_event(d, at).kind != EVENT_VIOLATION);
 
-    ask_event(d, at);
+    explain_event(d, at);
 }
 
 /* Chooses the first question: about a split brain if there is one, else usually about the selected
  * node. */
-static bool open_why(struct dashboard *d) {
+static bool open_explanation(struct dashboard *d) {
     const struct node_set leaders = state_leaders(d->view->state, d->now_us);
     const struct node_set electors = state_connected(d->view->state);
     const bool is_obvious = explains_events(d) && !dashboard_selected(d)->live;
@@ -134,38 +136,42 @@ static bool open_why(struct dashboard *d) {
 
     /* Several leaders can be explained only by the rules of the built-in election. */
     if (leaders_are_several(leaders) && d->view->header.subject->has_known_rules)
-        ask_split(d, leaders);
+        explain_split_brain(d, leaders);
 
     /* It is obvious why a node that is down does not lead.  The question is why its successor
      * does, or why the node that is most likely to be next does not yet. */
     else if (set_count(leaders) == 1 && is_obvious)
-        ask_node(d, set_first(leaders));
+        explain_node(d, set_first(leaders));
     else if (!set_is_empty(electors) && is_obvious)
-        ask_node(d, set_first(electors));
+        explain_node(d, set_first(electors));
     else
-        ask_node(d, d->selected);
+        explain_node(d, d->selected);
     return true;
 }
 
 /* Adds an answer to a sheet.  Each line gets the label and style of its kind, such as a tick for a
  * condition that held. */
-static void add_in_full(const struct dashboard *d, struct sheet *sheet, const struct why *why) {
-    static const enum style styles[WHY_IS_COUNT] = {
-        [WHY_IS_HELD] = STYLE_GOOD,    [WHY_IS_FAILED] = STYLE_BAD, [WHY_IS_BROKEN] = STYLE_BAD,
-        [WHY_IS_RULE] = STYLE_KEY,     [WHY_IS_WHEN] = STYLE_KEY,   [WHY_IS_NOTE] = STYLE_WARN,
-        [WHY_IS_WHAT_IF] = STYLE_WARN, [WHY_IS_SO] = STYLE_DIM,     [WHY_IS_SOURCE] = STYLE_DIM,
+static void add_in_full(const struct dashboard *d, struct sheet *sheet,
+                        const struct explanation *explanation) {
+    static const enum style styles[EXPLANATION_KIND_COUNT] = {
+        [EXPLANATION_HELD] = STYLE_GOOD,    [EXPLANATION_FAILED] = STYLE_BAD,
+        [EXPLANATION_BROKEN] = STYLE_BAD,   [EXPLANATION_RULE] = STYLE_KEY,
+        [EXPLANATION_WHEN] = STYLE_KEY,     [EXPLANATION_NOTE] = STYLE_WARN,
+        [EXPLANATION_WHAT_IF] = STYLE_WARN, [EXPLANATION_EFFECT] = STYLE_DIM,
+        [EXPLANATION_SOURCE] = STYLE_DIM,
     };
     sheet->label_cols = 9;
 
-    for (const struct why_line *line = why->line; line < why->line + why->count; line++) {
+    for (const struct explanation_line *line = explanation->line;
+         line < explanation->line + explanation->count; line++) {
         /* Each kind has a label in ASCII, which two of them replace by a glyph where possible. */
-        const char *label = why_kind_info[line->kind].label;
-        if (!d->ascii && line->kind == WHY_IS_HELD)
+        const char *label = explanation_kind_info[line->kind].label;
+        if (!d->ascii && line->kind == EXPLANATION_HELD)
             label = "✓";
-        if (!d->ascii && line->kind == WHY_IS_FAILED)
+        if (!d->ascii && line->kind == EXPLANATION_FAILED)
             label = "✗";
         /* The verdict takes the whole width, and a line may bring a label of its own. */
-        if (line->kind == WHY_IS_SAYS)
+        if (line->kind == EXPLANATION_SUMMARY)
             sheet_line(sheet, STYLE_TITLE, line->text);
         else if (line->label[0] != '\0')
             sheet_add(sheet, STYLE_DIM, line->label, STYLE_PLAIN, line->text);
@@ -176,17 +182,19 @@ static void add_in_full(const struct dashboard *d, struct sheet *sheet, const st
 
 /* Adds an answer about the built-in election as plain sentences.  A mark shows which of them speak
  * for what was asked, and which against. */
-static void add_plain(const struct dashboard *d, struct sheet *sheet, const struct why *whole) {
-    struct why why = *whole;
-    why_make_plain(&why);
+static void add_plain(const struct dashboard *d, struct sheet *sheet,
+                      const struct explanation *full) {
+    struct explanation explanation = *full;
+    explanation_simplify(&explanation);
     sheet->label_cols = 2;
 
-    for (const struct why_line *line = why.line; line < why.line + why.count; line++) {
-        if (line->kind == WHY_IS_SAYS)
+    for (const struct explanation_line *line = explanation.line;
+         line < explanation.line + explanation.count; line++) {
+        if (line->kind == EXPLANATION_SUMMARY)
             sheet_line(sheet, STYLE_TITLE, line->text);
-        else if (line->kind == WHY_IS_HELD)
+        else if (line->kind == EXPLANATION_HELD)
             sheet_add(sheet, STYLE_GOOD, d->ascii ? "+" : "✓", STYLE_PLAIN, line->text);
-        else if (line->kind == WHY_IS_FAILED || line->kind == WHY_IS_BROKEN)
+        else if (line->kind == EXPLANATION_FAILED || line->kind == EXPLANATION_BROKEN)
             sheet_add(sheet, STYLE_BAD, d->ascii ? "x" : "✗", STYLE_PLAIN, line->text);
         else
             sheet_add(sheet, STYLE_DIM, "", STYLE_PLAIN, line->text);
@@ -196,9 +204,9 @@ static void add_plain(const struct dashboard *d, struct sheet *sheet, const stru
 /* Adds the stored answers to the sheet: the cause, the node, and then the event. */
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     const bool is_plain = d->view->header.subject->has_known_rules && !state.shows_rule;
-    void (*const add)(const struct dashboard *, struct sheet *, const struct why *) =
+    void (*const add)(const struct dashboard *, struct sheet *, const struct explanation *) =
         is_plain ? add_plain : add_in_full;
-    sheet->title = state.question;
+    sheet->title = state.title;
     sheet->shrinks = d->cols > SHEET_COLS;
 
     if (state.cause[0] != '\0') {
@@ -206,92 +214,95 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         sheet->row++;
     }
 
-    sheet_line(sheet, STYLE_DIM, text_temp("at %s", words_moment(state.shown_us).data));
-    add(d, sheet, &state.of_node);
+    sheet_line(sheet, STYLE_DIM, text_temp("at %s", compact_timestamp(state.shown_us).data));
+    add(d, sheet, &state.node_explanation);
     if (!explains_events(d))
         return;
 
     /* An empty line between the two answers. */
     sheet->row++;
     sheet_line(sheet, STYLE_DIM, state.event_heading);
-    add(d, sheet, &state.of_event);
+    add(d, sheet, &state.event_explanation);
 }
 
 /* Shows the rule behind the answers with all of its conditions, or hides it again. */
 static void toggle_rule(struct dashboard *d) {
     if (!d->view->header.subject->has_known_rules) {
-        answer_refuse(d, "only the rules of the built-in election are known");
+        status_message_error(d, "only the rules of the built-in election are known");
         return;
     }
 
     state.shows_rule = !state.shows_rule;
-    page_sheet_state(d, &why_page)->top = 0;
+    page_sheet_state(d, &explanation_page)->top = 0;
 }
 
 /* Is there an event that was asked about?  If not, it tells the user so. */
 static bool has_event(struct dashboard *d) {
     if (!explains_events(d))
-        return answer_refuse(d, "the events of a real system are not explained; e lists them");
-    return history_has(&d->playhead->history, state.number) || answer_none_earlier(d, none_yet);
+        return status_message_error(d,
+                                    "the events of a real system are not explained; e lists them");
+    return history_has(&d->playhead->history, state.number) ||
+           status_message_no_earlier(d, none_yet);
 }
 
 /* Asks about the node's previous or next event: a notable one for Left and Right, any one for
  * comma and full stop. */
-static void other_event(struct dashboard *d) {
+static void step_event(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const bool forward = d->key == CODE_RIGHT || d->key == '.';
-    const enum why_steps steps =
-        d->key == ',' || d->key == '.' ? WHY_STEPS_EACH : WHY_STEPS_NOTABLE;
+    const enum explanation_filter steps =
+        d->key == ',' || d->key == '.' ? EXPLANATION_FILTER_ALL : EXPLANATION_FILTER_NOTABLE;
     if (!has_event(d))
         return;
 
     /* A forward search includes its start, so it begins one later; a backward one does not.  The
      * search may pass the moment shown, up to the end of the history. */
-    const size_t found = why_find(history, state.number + forward, history->count, state.node,
-                                  forward ? HISTORY_FORWARD : HISTORY_BACKWARD, steps);
+    const size_t found =
+        explanation_find_event(history, state.number + forward, history->count, state.node,
+                               forward ? HISTORY_FORWARD : HISTORY_BACKWARD, steps);
     if (found < history->count)
-        ask_event(d, found);
+        explain_event(d, found);
     else if (forward)
-        answer_refuse(d, "nothing later happened to this node");
+        status_message_error(d, "nothing later happened to this node");
     else
-        answer_none_earlier(d, "nothing earlier happened to this node");
+        status_message_no_earlier(d, "nothing earlier happened to this node");
 }
 
 /* Asks about the node that the key names or steps to. */
-static void other_node(struct dashboard *d) {
+static void step_node(struct dashboard *d) {
     uint8_t node = d->selected;
     if (key_to_node(d, &node))
-        ask_node(d, node);
+        explain_node(d, node);
 }
 
 /* Closes the sheet and shows the cluster at the time of the event that was asked about. */
-static void go_there(struct dashboard *d) {
+static void seek_to_event(struct dashboard *d) {
     if (!has_event(d))
         return;
-    page_home(d);
-    past_go_to(d, dashboard_event(d, state.number).t_us);
+    page_close_overlays(d);
+    playback_seek(d, dashboard_event(d, state.number).t_us);
 }
 
 static const struct key keys[] = {
     { "v", toggle_rule, "the rule",
-      "show or hide the rule that decided, with all of its conditions", .works = IF_BUILTIN },
-    { "Enter", go_there, "go there", .help = "look at the cluster as it was then",
-      .works = IF_NOT_POLLED },
-    { "Left Right", other_event, "earlier, later",
-      "the event before or after; , and . stop at each message, too", .also = ", .",
-      .works = IF_NOT_POLLED },
-    { "Tab 1-9", other_node, "node", "ask about another node", .also = "0 S-Tab" },
+      "show or hide the rule that decided, with all of its conditions", .available = IF_BUILTIN },
+    { "Enter", seek_to_event, "go there", .help = "look at the cluster as it was then",
+      .available = IF_NOT_POLLED },
+    { "Left Right", step_event, "earlier, later",
+      "the event before or after; , and . stop at each message, too", .aliases = ", .",
+      .available = IF_NOT_POLLED },
+    { "Tab 1-9", step_node, "node", "ask about another node", .aliases = "0 S-Tab" },
     { 0 },
 };
 
-const struct page why_page = {
+const struct page explanation_page = {
     .name = "why",
     .title = "Why?",
     .kind = PAGE_SHEET,
-    .yields_to_faults = true,
+    .passes_fault_keys = true,
     .key = { "y", key_page, "why?", "explain why this happened", .rank = 2,
-             .works = IF_NOT_POLLED },
+             .available = IF_NOT_POLLED },
     .keys = keys,
     .fill = fill,
-    .open = open_why,
+    .open = open_explanation,
 };

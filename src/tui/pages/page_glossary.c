@@ -40,7 +40,7 @@ struct help {
 
 /* Adds an entry, a label in `style` and its text, unless it does not match the search.
  * A pending heading is written first. */
-static void add(struct help *help, const char *label, enum style style, const char *text) {
+static void add_entry(struct help *help, const char *label, enum style style, const char *text) {
     const char *all = text_temp("%s  %s", label, text);
     help->entries++;
     if (help->sheet->highlight != NULL && text_find(all, strlen(all), help->sheet->highlight) < 0)
@@ -59,7 +59,8 @@ static void add(struct help *help, const char *label, enum style style, const ch
 /* Adds an entry for a word of the `:` line as "SYNTAX: text", with the syntax only if it says
  * more than the word. */
 static void add_syntax(struct help *help, const char *word, const char *syntax, const char *text) {
-    add(help, word, STYLE_KEY, text_equal(syntax, word) ? text : text_temp("%s: %s", syntax, text));
+    add_entry(help, word, STYLE_KEY,
+              text_equal(syntax, word) ? text : text_temp("%s: %s", syntax, text));
 }
 
 /* Adds the prose section `name`.  Its title lines become headings. */
@@ -68,11 +69,11 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
     char heading[HELP_TEXT_BYTES];
 
     for (const char *at = help_section(d, name); help_next_line(&at, &line);) {
-        /* A heading is copied, because `line` is overwritten before add() writes it. */
+        /* A heading is copied, because `line` is overwritten before add_entry() writes it. */
         if (line.style == STYLE_TITLE)
             help->heading = memcpy(heading, line.label, sizeof heading);
         else
-            add(help, line.label, line.style, line.text);
+            add_entry(help, line.label, line.style, line.text);
     }
 
     /* A heading without a matching entry must not appear above the next section. */
@@ -84,20 +85,20 @@ static void add_prose(const struct dashboard *d, struct help *help, const char *
 static void add_properties(const struct dashboard *d, struct help *help) {
     const struct trace_header *header = &d->view->header;
     /* why[] has for each property the reason why it cannot be judged so far. */
-    const struct unjudged unjudged = monitor_unjudged(&d->session->monitor, d->now_us);
+    const struct unchecked unchecked = monitor_unchecked(&d->session->monitor, d->now_us);
     help->heading = "What is checked";
 
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         const char *title = property_title(i);
-        /* first_us is the time of the first violation, or TIME_PAST.  UNJUDGED_NOT means that it
+        /* first_us is the time of the first violation, or TIME_PAST.  UNCHECKED_NONE means that it
          * was judged or does not apply; the last test tells these apart. */
         if (d->view->property[i].first_us != TIME_PAST)
-            add(help, "violated", STYLE_BAD, d->view->property[i].detail);
-        else if (unjudged.why[i] != UNJUDGED_NOT)
-            add(help, "not checked", STYLE_DIM,
-                text_temp("%s: %s", title, unjudged_words(&unjudged, unjudged.why[i])));
+            add_entry(help, "violated", STYLE_BAD, d->view->property[i].detail);
+        else if (unchecked.reason[i] != UNCHECKED_NONE)
+            add_entry(help, "not checked", STYLE_DIM,
+                      text_temp("%s: %s", title, unchecked_text(&unchecked, unchecked.reason[i])));
         else if (property_applies(i, header->subject, header->elect.policy))
-            add(help, "holds so far", STYLE_GOOD, title);
+            add_entry(help, "holds so far", STYLE_GOOD, title);
     }
 }
 
@@ -110,23 +111,23 @@ static void add_statements(struct help *help) {
     /* Each row is a syntax and its help; of these only `expect` also works at the prompt. */
     for (int i = 0; statement_help[i][0] != NULL; i++) {
         const char *syntax = statement_help[i][0];
-        if (text_starts(syntax, "expect"))
+        if (text_starts_with(syntax, "expect"))
             add_syntax(help, "expect", syntax, statement_help[i][1]);
     }
 
     help->heading = "Conditions of expect, wait and until";
     const struct condition_info *condition;
     for (int i = 0; (condition = subjects_condition(i)) != NULL; i++)
-        add_syntax(help, condition->words, condition->syntax, condition->help);
+        add_syntax(help, condition->keyword, condition->syntax, condition->help);
 }
 
 /* Adds the dashboard's own commands. */
-static void add_prompt_words(const struct dashboard *d, struct help *help) {
+static void add_prompt_commands(const struct dashboard *d, struct help *help) {
     help->heading = "Dashboard commands, typed after :";
-    struct prompt_word own;
-    for (int i = 0; prompt_word_at(d, i, &own); i++) {
-        if (own.help != NULL)
-            add_syntax(help, own.word, own.syntax, own.help);
+    struct prompt_command command;
+    for (int i = 0; prompt_command_at(d, i, &command); i++) {
+        if (command.help != NULL)
+            add_syntax(help, command.word, command.syntax, command.help);
     }
 }
 
@@ -139,7 +140,7 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
         add_prose(d, &help, "glossary");
     else
         add_properties(d, &help);
-    add_prompt_words(d, &help);
+    add_prompt_commands(d, &help);
     add_statements(&help);
 
     if (sheet->highlight == NULL)
@@ -155,7 +156,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     enum { TITLE_COL = 3 };
     static const char prompt[] = "glossary /";
     const struct line *search = &page_sheet_state(d, &glossary_page)->search;
-    const bool typing = search_lies_on(d, &glossary_page), searching = search->length > 0;
+    const bool typing = search_is_open_on(d, &glossary_page), searching = search->length > 0;
     struct sheet sheet = {
         .title = typing || searching ? text_temp("%s%s", prompt, search->text) : "glossary",
         .outer = draw_narrowed(layout->body, SHEET_COLS),
@@ -166,8 +167,8 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 
     sheet_draw(d, &glossary_page, &sheet);
     if (typing)
-        cells_mark(cells, sheet.outer, 0, TITLE_COL + (int)strlen(prompt) + search->cursor, 1,
-                   true);
+        cells_set_reverse(cells, sheet.outer, 0, TITLE_COL + (int)strlen(prompt) + search->cursor,
+                          1, true);
 }
 
 bool glossary_open(struct dashboard *d, const char *search) {
@@ -184,7 +185,7 @@ static const struct key keys[] = {
 const struct page glossary_page = {
     .title = "Glossary",
     .kind = PAGE_SHEET,
-    .yields_to_faults = true,
+    .passes_fault_keys = true,
     .keys = keys,
     .fill = fill,
     .draw = draw,

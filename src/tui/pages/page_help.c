@@ -38,8 +38,8 @@ static const char *find_section(const struct builtin *file, const char *name, co
 
 const char *help_section(const struct dashboard *d, const char *name) {
     const struct subject *subject = d->view->header.subject;
-    const struct builtin *own = subject_tui_of(subject)->help;
-    const char *at = own != NULL ? find_section(own, name, subject->name) : NULL;
+    const struct builtin *subject_help = subject_tui_of(subject)->help;
+    const char *at = subject_help != NULL ? find_section(subject_help, name, subject->name) : NULL;
     if (at == NULL)
         at = find_section(dashboard_help, name, subject->has_known_rules ? "ring" : "programs");
     return at != NULL ? at : "";
@@ -47,9 +47,9 @@ const char *help_section(const struct dashboard *d, const char *name) {
 
 /* Copies the text from *at up to one of the characters `ends` to `out`, without trailing blanks.
  * Moves *at past that character, unless it is the newline. */
-static void take_until(const char **at, const char *ends, char out[HELP_TEXT_BYTES]) {
+static void read_until(const char **at, const char *ends, char out[HELP_TEXT_BYTES]) {
     /* The text must fit into `out`: *at moves on only by what was copied. */
-    struct text text = text_in(out, HELP_TEXT_BYTES);
+    struct text text = text_init(out, HELP_TEXT_BYTES);
     text_add_n(&text, *at, strcspn(*at, ends));
     *at += text.length + ((*at)[text.length] != '\n');
     while (text.length > 0 && out[text.length - 1] == ' ')
@@ -65,14 +65,14 @@ bool help_next_line(const char **at, struct help_line *out) {
         return false;
 
     /* The first word names the style; `label` holds it for the moment. */
-    take_until(at, " \n", out->label);
+    read_until(at, " \n", out->label);
     for (out->style = 0; !text_equal(styles[out->style], out->label);)
         ENSURE(++out->style < STYLE_COUNT);
 
     *at += strspn(*at, " ");
-    take_until(at, "|\n", out->label);
+    read_until(at, "|\n", out->label);
     *at += strspn(*at, " ");
-    take_until(at, "\n", out->text);
+    read_until(at, "\n", out->text);
     /* Step over the newline. */
     (*at)++;
     return true;
@@ -82,7 +82,7 @@ bool help_next_line(const char **at, struct help_line *out) {
 
 /* The groups in which keys are listed, in this order. */
 enum key_group {
-    GROUP_OWN,
+    GROUP_PAGE_KEYS,
     GROUP_NODES,
     GROUP_FAULTS,
     GROUP_REPAIRS,
@@ -93,17 +93,17 @@ enum key_group {
 };
 
 static enum key_group group_of(const struct key *key) {
-    key_function *const press = key->press;
+    key_handler *const press = key->press;
     if (key->rank == 0)
-        return GROUP_OWN;
-    if ((key->flags & KEY_ACTS) != 0)
+        return GROUP_PAGE_KEYS;
+    if ((key->flags & KEY_CHANGES_CLUSTER) != 0)
         return key->rank < 0 ? GROUP_REPAIRS : GROUP_FAULTS;
     if (press == key_select)
         return GROUP_NODES;
     if (press == key_page)
         return GROUP_PAGES;
     if (press == key_pause || press == key_step || press == key_jump || press == key_speed ||
-        press == past_leave)
+        press == playback_go_to_present)
         return GROUP_TIME;
     return GROUP_OTHER;
 }
@@ -131,9 +131,9 @@ static void add_keys(const struct dashboard *d, const struct page *page, struct 
 
     for (enum key_group group = 0; group < GROUPS; group++) {
         for (int i = 0; i < count; i++) {
-            if (group_of(keys[i]) != group || !keymap_is_explained(d, page, keys[i]))
+            if (group_of(keys[i]) != group || !keymap_is_in_help(d, page, keys[i]))
                 continue;
-            if (has_columns && group != GROUP_OWN)
+            if (has_columns && group != GROUP_PAGE_KEYS)
                 in_columns[in_columns_count++] = keys[i];
             else
                 add_key(sheet, keys[i]);
@@ -147,7 +147,7 @@ static void add_keys(const struct dashboard *d, const struct page *page, struct 
 
 /* Returns the page on which the help was opened.  Nothing ever lies on top of the help. */
 static const struct page *page_below(const struct dashboard *d) {
-    return d->on_top_count > 1 ? d->on_top[d->on_top_count - 2] : page_full(d);
+    return d->overlay_count > 1 ? d->overlay[d->overlay_count - 2] : page_full(d);
 }
 
 static void add_legend(const struct dashboard *d, const char *section, struct sheet *sheet) {
@@ -178,20 +178,21 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     };
     sheet_draw(d, &help_page, &sheet);
 
-    if (d->answer[0] != '\0') /* its row may be covered, so it goes on the frame */
-        draw_text_cut(cells, sheet.outer, sheet.outer.rows - 1, 2, sheet.outer.cols - 4,
-                      d->answer_bad ? STYLE_ERROR : STYLE_KEY, text_temp(" %s ", d->answer));
+    if (d->status_message[0] != '\0') /* its row may be covered, so it goes on the frame */
+        draw_text_truncated(cells, sheet.outer, sheet.outer.rows - 1, 2, sheet.outer.cols - 4,
+                            d->status_is_error ? STYLE_ERROR : STYLE_KEY,
+                            text_temp(" %s ", d->status_message));
 }
 
 static const struct key keys[] = {
-    { "?", page_close, .also = "F1 Enter" },
+    { "?", page_close, .aliases = "F1 Enter" },
     { 0 },
 };
 
 const struct page help_page = {
     .title = "This help",
     .kind = PAGE_SHEET,
-    .yields_to_faults = true,
+    .passes_fault_keys = true,
     .key = { .label = "?" }, /* it works on every page, so its row is among the shared keys */
     .keys = keys,
     .fill = fill,

@@ -52,29 +52,29 @@ static const struct page job_page = {
 bool job_start(struct dashboard *d, const char *line) {
     const struct node_job *kind = subject_tui_of(d->view->header.subject)->job;
     /* Clearing that bit makes a letter a capital.  Any other character gives a number that is
-     * too large for a node, and fails the test in `named`. */
+     * too large for a node, and fails the test in `has_node`. */
     const uint8_t node = (uint8_t)((line[0] & ~('a' - 'A')) - 'A'); /* in either case */
-    /* why_not begins as the general reason why no key can act on the cluster, or NULL; the more
+    /* reason begins as the general reason why no key can act on the cluster, or NULL; the more
      * specific reasons below replace it.  A node's name is a single letter. */
-    const char *command = line + strcspn(line, " "), *why_not = dashboard_why_not_act(d);
-    const bool named = command == line + 1 && node < d->view->nodes;
+    const char *command = line + strcspn(line, " "), *reason = dashboard_readonly_reason(d);
+    const bool has_node = command == line + 1 && node < d->view->nodes;
     struct err_info info;
     command += strspn(command, " ");
     /* An optional "-- " may come before the command. */
-    if (text_starts(command, "-- "))
+    if (text_starts_with(command, "-- "))
         command += 3;
 
-    if (worlds_second(d) != NULL)
-        why_not = "two clusters are running: use :beside off first";
-    else if (!d->live)
-        why_not = "this is a recording, so no node is running";
-    else if (d->paused)
-        why_not = "the clock is stopped, and all nodes with it: press Space first";
+    if (compare_mode_cluster(d) != NULL)
+        reason = "two clusters are running: use :beside off first";
+    else if (!d->is_live)
+        reason = "this is a recording, so no node is running";
+    else if (d->is_paused)
+        reason = "the clock is stopped, and all nodes with it: press Space first";
 
-    if (why_not != NULL) {
-        answer_refuse(d, "%s", why_not);
-    } else if (!named || *command == '\0') {
-        return answer_refuse(d, "%s", kind->usage);
+    if (reason != NULL) {
+        status_message_error(d, "%s", reason);
+    } else if (!has_node || *command == '\0') {
+        return status_message_error(d, "%s", kind->usage);
     } else {
         text_format(state.title, sizeof state.title, "%s %s", kind->word, line);
         state.status = -1;
@@ -83,7 +83,7 @@ bool job_start(struct dashboard *d, const char *line) {
         if (state.job != NULL)
             page_open(d, &job_page);
         else
-            answer_refuse(d, "%s", info.text);
+            status_message_error(d, "%s", info.text);
     }
 
     return true;

@@ -45,11 +45,11 @@
 /* ---- the story ---- */
 
 /* Returns the style of a step's glyph. */
-static enum style step_style(const struct story_step *step) {
+static enum style step_style(const struct incident_step *step) {
 #define X(symbol) STYLE_##symbol,
-    static const enum style styles[] = { STORY_STYLES(X) };
+    static const enum style styles[] = { INCIDENT_STYLES(X) };
 #undef X
-    return styles[story_info_of(step)->style];
+    return styles[incident_step_info_of(step)->style];
 }
 
 /* Formats the time of a step for five columns, rounded like the failover time below the ring. */
@@ -64,55 +64,58 @@ static struct short_text format_offset(int64_t us) {
 
 /* Draws the story, one step a row: the seconds since the first row, a glyph and the text.
  * Steps after the moment shown are dim, and the picked one is highlighted. */
-static void draw_story(const struct scene *self, struct rect rect) {
+static void draw_incident(const struct scene *self, struct rect rect) {
     enum { GLYPH_COL = 5, TEXT_COL = 7, SENTENCE_COLS = 42 };
-    const bool first = self->view == self->d->view; /* only the first world can be gone back in */
-    const struct story story =
-        first ? incident_story(self->d) : incident_story_of(self->d, self->view, self->now_us);
-    const int picked = first && self->d->story_cursor.picked ? self->d->story_cursor.at : -1;
+    const bool is_main = self->view == self->d->view; /* only the first world can be gone back in */
+    const struct incident incident = is_main
+                                         ? last_incident_shown(self->d)
+                                         : last_incident_of_view(self->d, self->view, self->now_us);
+    const int selected =
+        is_main && self->d->incident_cursor.is_selected ? self->d->incident_cursor.step : -1;
 
-    /* Steps are left out if there are more than rows.  index[] has their places in `story`. */
-    int index[STORY_STEPS_MAX];
-    const struct story shown = story_fit(&story, rect.rows, picked, index);
+    /* Steps are left out if there are more than rows.  index[] has their places in `incident`. */
+    int index[INCIDENT_STEPS_MAX];
+    const struct incident shown = incident_condense(&incident, rect.rows, selected, index);
     const int64_t from_us =
-        shown.count > 0 && index[0] > 0 ? shown.step[0].first_us : story.began_us;
+        shown.count > 0 && index[0] > 0 ? shown.steps[0].first_us : incident.began_us;
     /* The widest times extend into the left margin. */
     const struct rect times = { rect.row, rect.col - 1, rect.rows, GLYPH_COL };
 
     for (int row = 0; row < shown.count; row++) {
         const int at = index[row];
-        const struct story_step *step = &shown.step[row];
-        const bool ahead = step->t_us > self->now_us;
-        struct text text = text_local(STORY_SENTENCE_BYTES);
+        const struct incident_step *step = &shown.steps[row];
+        const bool is_future = step->t_us > self->now_us;
+        struct text text = text_local(INCIDENT_SENTENCE_BYTES);
 
         /* The brief form is for columns too few for the whole sentence. */
-        story_step_describe(step, rect.cols < SENTENCE_COLS ? STORY_BRIEF : STORY_SHORT, &text);
-        cells_begin(self->cells, first ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
+        incident_step_describe(step, rect.cols < SENTENCE_COLS ? INCIDENT_BRIEF : INCIDENT_SHORT,
+                               &text);
+        cells_begin_clickable(self->cells, is_main ? CLICK_STEP : CLICK_NOTHING, (uint32_t)at);
         draw_text_right(self->cells, times, row, times.cols, STYLE_DIM,
                         format_offset(step->t_us - from_us).data);
 
         /* A sentence that is too long for its place takes that of the glyph, too. */
-        if (step->kind == STORY_RIVAL && rect.cols < SENTENCE_COLS) {
-            draw_text_cut(self->cells, rect, row, GLYPH_COL, rect.cols,
-                          ahead ? STYLE_DIM : step_style(step), text.data);
+        if (step->kind == INCIDENT_SECOND_LEADER && rect.cols < SENTENCE_COLS) {
+            draw_text_truncated(self->cells, rect, row, GLYPH_COL, rect.cols,
+                                is_future ? STYLE_DIM : step_style(step), text.data);
         } else {
-            cells_text(self->cells, rect, row, GLYPH_COL, ahead ? STYLE_DIM : step_style(step),
-                       story_info_of(step)->glyph);
-            draw_text_cut(self->cells, rect, row, TEXT_COL, rect.cols,
-                          ahead ? STYLE_DIM : STYLE_PLAIN, text.data);
+            cells_text(self->cells, rect, row, GLYPH_COL, is_future ? STYLE_DIM : step_style(step),
+                       incident_step_info_of(step)->glyph);
+            draw_text_truncated(self->cells, rect, row, TEXT_COL, rect.cols,
+                                is_future ? STYLE_DIM : STYLE_PLAIN, text.data);
         }
 
-        if (at == picked)
-            cells_mark(self->cells, rect, row, 0, rect.cols, true);
+        if (at == selected)
+            cells_set_reverse(self->cells, rect, row, 0, rect.cols, true);
 
-        cells_end(self->cells);
+        cells_end_clickable(self->cells);
     }
 }
 
 /* Draws some keys to try, until the first key is pressed.  They take the place of the story, and of
  * as many lines of the headline as they need.  Returns how many lines of it may still be drawn, or
  * -1 if no keys were drawn. */
-static int draw_invitation(const struct scene *self) {
+static int draw_suggested_keys(const struct scene *self) {
     enum { TEXT_COL = 4, COLS = 25 };
     const struct subject *subject = self->state->subject;
     /* The course is about the built-in election, so nodes that keep logs offer those instead. */
@@ -125,27 +128,30 @@ static int draw_invitation(const struct scene *self) {
         { has_logs ? "o" : "C", has_logs ? "read a node's log" : "begin the course" },
         { "?", "help" },
     };
-    const struct rect headline = scene_rect(self, self->stage.headline);
-    const struct rect story = scene_rect(self, self->stage.story);
+    const struct rect headline = scene_rect(self, self->layout.headline);
+    const struct rect incident = scene_rect(self, self->layout.incident);
     /* A touch screen has buttons for all this. */
-    if (!self->d->first_start || story.rows == 0 || self->view != self->d->view || touch_is_on())
+    if (!self->d->shows_welcome || incident.rows == 0 || self->view != self->d->view ||
+        touch_is_on())
         return -1;
 
     /* On a narrow ring there are panels between the headline and the story.  Otherwise the keys may
      * move up, until only one line of the headline and an empty row are left above them. */
-    const bool adjoins = story.row == headline.row + headline.rows + 1;
-    const int raised = adjoins ? clamp((int)COUNT_OF(lines) - story.rows, 0, headline.rows - 1) : 0;
+    const bool adjoins = incident.row == headline.row + headline.rows + 1;
+    const int raised =
+        adjoins ? clamp((int)COUNT_OF(lines) - incident.rows, 0, headline.rows - 1) : 0;
     const struct rect rect = draw_narrowed(
-        (struct rect){ story.row - raised, story.col, story.rows + raised, story.cols }, COLS);
+        (struct rect){ incident.row - raised, incident.col, incident.rows + raised, incident.cols },
+        COLS);
 
     /* A click on a key or its words presses it. */
     for (int i = 0; i < (int)COUNT_OF(lines); i++) {
-        cells_begin(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
+        cells_begin_clickable(self->cells, CLICK_KEY, (uint32_t)lines[i][0][0]);
         cells_text(self->cells, rect, i, 0, STYLE_KEY, lines[i][0]);
         cells_text(self->cells, rect, i, TEXT_COL, STYLE_PLAIN, lines[i][1]);
     }
 
-    cells_end(self->cells);
+    cells_end_clickable(self->cells);
     return headline.rows - raised;
 }
 
@@ -175,56 +181,58 @@ static void draw_list(const struct scene *self, char *headline, enum style style
     /* The story needs 2 rows besides the headline's and an empty one.  It has a margin of one
      * column on each side. */
     if (spare >= 4)
-        draw_story(self, scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
+        draw_incident(self,
+                      scene_rect(self, (struct rect){ row + 1, 1, spare - 2, rect.cols - 2 }));
 }
 
 /* Adds the subject's lines of the headline and the usual ones.  Returns the style of the first. */
 static enum style describe_headline(const struct scene *self, struct text *out) {
     if (!state_is_ready(self->state)) {
-        text_addf(out, "starting\nfor %s\n", figure_time(self->now_us).data);
+        text_addf(out, "starting\nfor %s\n", panel_format_time(self->now_us).data);
         return STYLE_WARN;
     }
 
-    enum style own = STYLE_PLAIN;
+    enum style subject_style = STYLE_PLAIN;
     if (self->tui->add_headline != NULL)
-        own = self->tui->add_headline(self->view, self->now_us, out);
+        subject_style = self->tui->add_headline(self->view, self->now_us, out);
     if (self->tui->hides_election)
-        return own;
+        return subject_style;
 
-    const bool has_own = out->length > 0;
-    const enum style usual = headline_describe(self, out);
-    return has_own ? own : usual;
+    const bool has_subject_headline = out->length > 0;
+    const enum style default_style = headline_describe(self, out);
+    return has_subject_headline ? subject_style : default_style;
 }
 
 /* Draws one cluster: links, headline, story, events, messages and panels, and below them the
  * subject's bars and the four numbers. */
 static void draw_scene(const struct scene *self) {
     const struct dashboard *d = self->d;
-    const struct stage *stage = &self->stage;
+    const struct ring_layout *layout = &self->layout;
     struct text headline = text_local(400);
     const enum style style = describe_headline(self, &headline);
 
-    main_numbers_draw(self, self->numbers);
+    main_metrics_draw(self, self->metrics);
     bars_draw(self, self->bar_rows);
-    if (!stage->fits) {
+    if (!layout->fits) {
         draw_list(self, headline.data, style);
         return;
     }
 
     main_ring_draw_links(self);
-    const int beside_invitation = draw_invitation(self);
-    const int headline_lines = beside_invitation < 0 ? HEADLINE_LINES : beside_invitation;
+    const int lines_left = draw_suggested_keys(self);
+    const int headline_lines = lines_left < 0 ? HEADLINE_LINES : lines_left;
     for (int i = 0; i < headline_lines && headline.data != NULL; i++) {
         const char *line = strsep(&headline.data, "\n");
         const struct rect place =
-            draw_narrowed(scene_rect(self, stage->headline), text_columns(line));
-        draw_text_cut(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN, line);
+            draw_narrowed(scene_rect(self, layout->headline), text_columns(line));
+        draw_text_truncated(self->cells, place, i, 0, place.cols, i == 0 ? style : STYLE_PLAIN,
+                            line);
     }
 
-    if (beside_invitation < 0)
-        draw_story(self, scene_rect(self, stage->story));
-    if (stage->events.rows > 0)
-        events_draw(d, self->view, scene_rect(self, stage->events), self->cells);
+    if (lines_left < 0)
+        draw_incident(self, scene_rect(self, layout->incident));
+    if (layout->events.rows > 0)
+        events_draw(d, self->view, scene_rect(self, layout->events), self->cells);
     /* Moving messages are left out if the user has asked for reduced motion. */
     if (!display_traits().reduces_motion || dashboard_time_is_stopped(d))
         main_ring_draw_messages(self);
@@ -235,8 +243,8 @@ static void draw_scene(const struct scene *self) {
 /* Records where the nodes of the first cluster are, for the arrow keys. */
 static void record_positions(struct dashboard *d, const struct scene *scene) {
     for (uint8_t node = 0; node < scene->view->nodes; node++) {
-        const struct rect place = scene->stage.fits ? scene->stage.panel[scene_place(scene, node)]
-                                                    : (struct rect){ .row = node };
+        const struct rect place = scene->layout.fits ? scene->layout.panel[scene_place(scene, node)]
+                                                     : (struct rect){ .row = node };
         d->panel_at[node].row = place.row;
         d->panel_at[node].col = place.col;
     }
@@ -251,46 +259,46 @@ static void draw_client(const struct side_client *client, struct rect rect, int 
     static const struct {
         const char *glyph, *text, *brief;
         enum style style;
-    } looks[] = {
+    } outcomes[] = {
         [SIDE_UNACKNOWLEDGED] = { "·", "no answer", "no answer", STYLE_WARN },
         [SIDE_ACKNOWLEDGED] = { "✓", "acknowledged by ", "acknowledged", STYLE_GOOD },
-        [SIDE_KEPT] = { "✓", "write kept", "kept", STYLE_GOOD },
+        [SIDE_PRESERVED] = { "✓", "write kept", "kept", STYLE_GOOD },
         [SIDE_LOST] = { "✗", "write LOST", "LOST", STYLE_BAD },
     };
     if (set_is_empty(client->side))
         return;
 
     const struct short_text side = short_letters(client->side);
-    const char *glyph = looks[client->write].glyph;
+    const char *glyph = outcomes[client->write].glyph;
     const char *full =
-        text_temp("%s %s's client: %s%s", glyph, side.data, looks[client->write].text,
+        text_temp("%s %s's client: %s%s", glyph, side.data, outcomes[client->write].text,
                   client->write == SIDE_ACKNOWLEDGED ? node_name(client->leader) : "");
     const char *brief =
-        text_temp("%s %s's write: %s", glyph, side.data, looks[client->write].brief);
-    draw_text_cut(cells, rect, row, 0, rect.cols, looks[client->write].style,
-                  text_columns(full) <= rect.cols ? full : brief);
+        text_temp("%s %s's write: %s", glyph, side.data, outcomes[client->write].brief);
+    draw_text_truncated(cells, rect, row, 0, rect.cols, outcomes[client->write].style,
+                        text_columns(full) <= rect.cols ? full : brief);
 }
 
 /* Draws below one of two clusters what the faults have cost: what became of its clients' writes in
  * the first `clients` rows, and the four numbers in the others. */
-static void draw_costs(const struct scene *self, struct rect rect, int clients) {
+static void draw_impact(const struct scene *self, struct rect rect, int clients) {
     draw_erase(self->cells, rect); /* on a tiny screen the list of nodes reaches into it */
 
     /* A subject's own count replaces the imagined clients on the first two sides of a partition. */
     const struct bar_count *total = &self->bars.total;
     if (clients > 0)
-        draw_text_cut(self->cells, rect, 0, 0, rect.cols, total->style, total->text);
+        draw_text_truncated(self->cells, rect, 0, 0, rect.cols, total->style, total->text);
     for (int i = 0; total->text[0] == '\0' && i < clients; i++)
         draw_client(&self->view->clients.client[i], rect, i, self->cells);
 
-    main_numbers_draw(
+    main_metrics_draw(
         self, (struct rect){ rect.row + clients, rect.col, rect.rows - clients, rect.cols });
 }
 
 /* Draws two worlds side by side, or one above the other on a narrow, tall screen.  Each has a
  * row of status above it and its costs below; they also take over the screen's status line. */
-static void draw_worlds(struct dashboard *d, const struct layout *layout, struct cells *cells) {
-    enum { SIDE_BY_SIDE_COLS = 70, NUMBERS_COLS = 76 /* for all four in one row */ };
+static void draw_comparison(struct dashboard *d, const struct layout *layout, struct cells *cells) {
+    enum { SIDE_BY_SIDE_COLS = 70, METRICS_COLS = 76 /* for all four in one row */ };
     /* The + 1 is the status row.  The 5 columns are two margins, and the divider with a blank on
      * each side.  A stacked world needs a row for each node, its status and its costs. */
     const int cols = layout->body.cols, rows = layout->body.rows + 1, top = layout->status.row;
@@ -302,9 +310,9 @@ static void draw_worlds(struct dashboard *d, const struct layout *layout, struct
     const int clients = d->view->header.subject->runs_in_real_time ? 1 : SIDE_CLIENTS;
     draw_erase(cells, layout->status);
 
-    for (enum which_run world = RUN_FIRST; world <= RUN_SECOND; world++) {
+    for (enum comparison_side cluster = COMPARISON_FIRST; cluster <= COMPARISON_SECOND; cluster++) {
         struct scene scene;
-        const bool right = world == RUN_SECOND;
+        const bool right = cluster == COMPARISON_SECOND;
         struct rect rect = { top, right ? cols - 1 - half : 1, rows, half };
         if (stacked)
             rect = (struct rect){ right ? top + upper + 1 : top, 1, upper, cols - 2 };
@@ -313,17 +321,17 @@ static void draw_worlds(struct dashboard *d, const struct layout *layout, struct
          * numbers, the rows of the clients, and a second row for the numbers. */
         const int spare = rect.rows - nodes - 2;
         const int client_rows = spare > clients ? clients : 0;
-        const int number_rows = spare - client_rows >= 2 && rect.cols < NUMBERS_COLS ? 2 : 1;
-        const int costs = client_rows + number_rows;
-        const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - costs, rect.cols };
-        scene_compute(&scene, d, world, ring, cells);
-        if (world == RUN_FIRST)
+        const int metric_rows = spare - client_rows >= 2 && rect.cols < METRICS_COLS ? 2 : 1;
+        const int impact_rows = client_rows + metric_rows;
+        const struct rect ring = { rect.row + 1, rect.col, rect.rows - 1 - impact_rows, rect.cols };
+        scene_compute(&scene, d, cluster, ring, cells);
+        if (cluster == COMPARISON_FIRST)
             record_positions(d, &scene);
         /* The status row takes in the margins, as it keeps its own. */
-        status_draw_world(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
+        status_draw_cluster(&scene, (struct rect){ rect.row, rect.col - 1, 1, rect.cols + 2 });
         draw_scene(&scene);
-        draw_costs(&scene, (struct rect){ ring.row + ring.rows, rect.col, costs, rect.cols },
-                   client_rows);
+        draw_impact(&scene, (struct rect){ ring.row + ring.rows, rect.col, impact_rows, rect.cols },
+                    client_rows);
     }
 
     if (stacked)
@@ -339,18 +347,18 @@ static void draw_worlds(struct dashboard *d, const struct layout *layout, struct
 /* Draws the page, with one world or two. */
 static void main_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
     /* A step of the story stays picked only until the user returns to the present. */
-    if (!d->playhead->past)
-        d->story_cursor.picked = false;
+    if (!d->playhead->is_past)
+        d->incident_cursor.is_selected = false;
 
-    if (d->second != NULL) {
-        draw_worlds(d, layout, cells);
+    if (d->comparison != NULL) {
+        draw_comparison(d, layout, cells);
         return;
     }
 
     struct scene scene;
     /* A margin of one column on each side. */
     const struct rect rect = draw_narrowed(layout->body, layout->body.cols - 2);
-    scene_compute(&scene, d, RUN_FIRST, rect, cells);
+    scene_compute(&scene, d, COMPARISON_FIRST, rect, cells);
     record_positions(d, &scene);
     draw_scene(&scene);
 }
@@ -358,30 +366,31 @@ static void main_draw(struct dashboard *d, const struct layout *layout, struct c
 /* Handles Esc, which leaves one thing at a time: the past, the picked step, the playing
  * scenario. */
 static void key_leave(struct dashboard *d) {
-    if (d->playhead->past && d->live)
-        past_leave(d);
-    else if (d->story_cursor.picked)
-        d->story_cursor.picked = false;
-    else if (dashboard_plays_scenario(d))
-        library_stop(d);
+    if (d->playhead->is_past && d->is_live)
+        playback_go_to_present(d);
+    else if (d->incident_cursor.is_selected)
+        d->incident_cursor.is_selected = false;
+    else if (dashboard_is_running_scenario(d))
+        scenario_control_stop(d);
     else
-        answer_with(d, "there is nothing to close%s", display_can_quit() ? "; q quits" : "");
+        status_message_info(d, "there is nothing to close%s",
+                            display_can_quit() ? "; q quits" : "");
 }
 
 /* Goes to the step of the story that was clicked.  Returns false if the click was elsewhere. */
 static bool main_click(struct dashboard *d, struct click click) {
-    if (click.on != CLICK_STEP)
+    if (click.target != CLICK_STEP)
         return false;
-    incident_pick(d, (int)click.number);
-    if (d->story_cursor.picked)
-        past_go_to(d, d->story_cursor.story.step[d->story_cursor.at].t_us);
+    last_incident_select_step(d, (int)click.number);
+    if (d->incident_cursor.is_selected)
+        playback_seek(d, d->incident_cursor.incident.steps[d->incident_cursor.step].t_us);
     return true;
 }
 
 static const struct key main_keys[] = {
-    { "Enter", course_continue, "begins the next", .useful = course_waits },
-    { "Esc", key_leave, .help = "leave the past or a lesson", .also = "^G", .rank = 9 },
-    { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_LEAVES },
+    { "Enter", course_continue, "begins the next", .is_useful = course_is_next_ready },
+    { "Esc", key_leave, .help = "leave the past or a lesson", .aliases = "^G", .rank = 9 },
+    { "q", key_quit, "quit", "quit", .rank = 10, KEY_PINNED | KEY_NEEDS_SHELL },
     { 0 },
 };
 

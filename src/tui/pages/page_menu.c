@@ -25,14 +25,14 @@ enum {
     HELP_COLS_MIN = 24, /* with less space beside the names, only names are listed */
     NAME_COLS_MIN = 16, /* the column of names shrinks to this, if that shows more help */
     LIST_ROWS_MIN = 2,
-    FINGER_ROWS = 3, /* the height of a menu's row on a touch screen */
+    TOUCH_ROWS = 3,  /* the height of a menu's row on a touch screen */
     SEARCH_COL = 11, /* of the typed text, behind "search /" in the title */
 };
 
 static struct {
     struct menu rows;
     char title[MENU_COLS];
-    menu_choice *on_choice;
+    menu_callback *on_choice;
     void (*fill)(struct menu *menu, const char *search);
     struct line search;
 } state;
@@ -42,12 +42,12 @@ static struct menu *const menu = &state.rows;
 static void refill(struct dashboard *d) {
     (void)d;
     menu->count = 0;
-    menu->at = 0;
+    menu->cursor = 0;
     if (state.fill != NULL)
         state.fill(menu, state.search.text);
 }
 
-struct menu *menu_open(struct dashboard *d, const char *title, menu_choice *on_choice,
+struct menu *menu_open(struct dashboard *d, const char *title, menu_callback *on_choice,
                        void (*fill)(struct menu *menu, const char *search)) {
     text_copy(state.title, sizeof state.title, title);
     state.on_choice = on_choice;
@@ -122,10 +122,10 @@ static struct menu_layout lay_out(const struct layout *layout) {
     }
 
     /* The 2 rows are the frame. */
-    const int wanted = menu->count + out.detail_rows + 2;
-    if (out.outer.rows > wanted && state.fill == NULL) {
-        out.outer.row += (out.outer.rows - wanted) / 2;
-        out.outer.rows = wanted;
+    const int rows_needed = menu->count + out.detail_rows + 2;
+    if (out.outer.rows > rows_needed && state.fill == NULL) {
+        out.outer.row += (out.outer.rows - rows_needed) / 2;
+        out.outer.rows = rows_needed;
     }
 
     /* The list keeps LIST_ROWS_MIN rows, if there are so many; the detail gives way. */
@@ -136,9 +136,9 @@ static struct menu_layout lay_out(const struct layout *layout) {
     return out;
 }
 
-/* Draws a row of the menu into `rect`, which has FINGER_ROWS: its name, then its help wrapped
+/* Draws a row of the menu into `rect`, which has TOUCH_ROWS: its name, then its help wrapped
  * around that, and a line below them if there is space. */
-static void draw_finger_row(int index, struct rect rect, struct cells *cells) {
+static void draw_touch_row(int index, struct rect rect, struct cells *cells) {
     const struct menu_row *row = &menu->row[index];
     const bool is_choice = row->kind == MENU_CHOICE;
     const char *gap = row->name[0] != '\0' ? " " : "";
@@ -146,10 +146,10 @@ static void draw_finger_row(int index, struct rect rect, struct cells *cells) {
 
     /* A heading stands close to what it heads. */
     const int top = row->kind == MENU_HEADING ? 1 : 0;
-    const enum style style = index == menu->at ? STYLE_SELECTED : STYLE_PLAIN;
+    const enum style style = index == menu->cursor ? STYLE_SELECTED : STYLE_PLAIN;
     const int used = draw_lines(cells, rect, top, style, text);
-    draw_text_cut(cells, rect, top, 1, rect.cols - 2, is_choice ? STYLE_KEY : STYLE_TITLE,
-                  row->name);
+    draw_text_truncated(cells, rect, top, 1, rect.cols - 2, is_choice ? STYLE_KEY : STYLE_TITLE,
+                        row->name);
 
     const struct rect last = { rect.row + rect.rows - 1, rect.col, 1, rect.cols };
     if (used < rect.rows)
@@ -160,20 +160,20 @@ static void draw_finger_row(int index, struct rect rect, struct cells *cells) {
 
 /* Draws the menu for a touch screen, over all rows between the title and the answers.  The cursor
  * stays in the middle, so that every swipe moves the list. */
-static void draw_for_fingers(const struct layout *layout, const char *title, struct cells *cells) {
+static void draw_for_touch(const struct layout *layout, const char *title, struct cells *cells) {
     struct rect outer = draw_narrowed(layout->body, MENU_COLS);
     outer.row = layout->status.row;
     outer.rows = layout->message.row - layout->status.row;
 
     /* The frame takes 2 rows. */
-    const int shown = (outer.rows - 2) / FINGER_ROWS;
+    const int shown = (outer.rows - 2) / TOUCH_ROWS;
     const int last_first = menu->count > shown ? menu->count - shown : 0;
-    const int first = clamp(menu->at - shown / 2, 0, last_first);
+    const int first = clamp(menu->cursor - shown / 2, 0, last_first);
     const struct rect rect = draw_sheet(cells, outer, title, first < last_first ? "more ↓" : "");
 
     for (int i = 0; i < shown && first + i < menu->count; i++) {
-        const struct rect place = { rect.row + i * FINGER_ROWS, rect.col, FINGER_ROWS, rect.cols };
-        draw_finger_row(first + i, place, cells);
+        const struct rect place = { rect.row + i * TOUCH_ROWS, rect.col, TOUCH_ROWS, rect.cols };
+        draw_touch_row(first + i, place, cells);
     }
 }
 
@@ -182,67 +182,69 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     static const enum style styles[] = {
         [MENU_CHOICE] = STYLE_PLAIN, [MENU_NOTE] = STYLE_DIM, [MENU_HEADING] = STYLE_TITLE
     };
-    const struct menu_layout at = lay_out(layout);
-    const bool typing = search_lies_on(d, &menu_page);
+    const struct menu_layout geometry = lay_out(layout);
+    const bool typing = search_is_open_on(d, &menu_page);
     const char *title = typing ? text_temp("search /%s", state.search.text) : state.title;
     if (touch_is_on()) {
-        draw_for_fingers(layout, title, cells);
+        draw_for_touch(layout, title, cells);
         return;
     }
 
     /* Show the cursor and a quarter of the list's height below it.  The rows shown begin at
      * `first`; `end` is behind the last one that must be among them. */
-    const int ahead = menu->at + at.list_rows / 4 + 1;
+    const int ahead = menu->cursor + geometry.list_rows / 4 + 1;
     const int end = ahead < menu->count ? ahead : menu->count;
-    const int first = end > at.list_rows ? end - at.list_rows : 0;
-    const struct rect rect =
-        draw_sheet(cells, at.outer, title, first + at.list_rows < menu->count ? "more ↓" : "");
+    const int first = end > geometry.list_rows ? end - geometry.list_rows : 0;
+    const struct rect rect = draw_sheet(cells, geometry.outer, title,
+                                        first + geometry.list_rows < menu->count ? "more ↓" : "");
     if (typing)
-        cells_mark(cells, at.outer, 0, SEARCH_COL + state.search.cursor, 1, true);
+        cells_set_reverse(cells, geometry.outer, 0, SEARCH_COL + state.search.cursor, 1, true);
 
-    for (int i = 0; i < at.list_rows && first + i < menu->count; i++) {
+    for (int i = 0; i < geometry.list_rows && first + i < menu->count; i++) {
         const struct menu_row *row = &menu->row[first + i];
-        const bool choice = row->kind == MENU_CHOICE, here = first + i == menu->at;
-        cells_begin(cells, choice ? CLICK_ROW : CLICK_NOTHING, (uint32_t)(first + i));
+        const bool choice = row->kind == MENU_CHOICE, is_current = first + i == menu->cursor;
+        cells_begin_clickable(cells, choice ? CLICK_ROW : CLICK_NOTHING, (uint32_t)(first + i));
         /* The name follows a margin of one column, and the help follows 2 blanks later. */
-        const int pushed = overhang(&at, row);
-        draw_text_cut(cells, rect, i, 1, at.name_cols + pushed,
-                      here ? STYLE_KEY : styles[row->kind], row->name);
-        draw_text_cut(cells, rect, i, 3 + at.name_cols + pushed, at.help_cols - pushed,
-                      here ? STYLE_PLAIN : STYLE_DIM, row->help);
-        if (here)
-            cells_mark(cells, rect, i, 0, rect.cols, true);
+        const int pushed = overhang(&geometry, row);
+        draw_text_truncated(cells, rect, i, 1, geometry.name_cols + pushed,
+                            is_current ? STYLE_KEY : styles[row->kind], row->name);
+        draw_text_truncated(cells, rect, i, 3 + geometry.name_cols + pushed,
+                            geometry.help_cols - pushed, is_current ? STYLE_PLAIN : STYLE_DIM,
+                            row->help);
+        if (is_current)
+            cells_set_reverse(cells, rect, i, 0, rect.cols, true);
     }
 
-    cells_end(cells);
+    cells_end_clickable(cells);
 
     /* In an empty menu the cursor is on no row. */
-    if (at.detail_rows == 0 || menu->at >= menu->count)
+    if (geometry.detail_rows == 0 || menu->cursor >= menu->count)
         return;
 
     /* The detail's first row is a line that separates it from the list. */
-    const struct rect detail = { rect.row + at.list_rows, rect.col, at.detail_rows, rect.cols };
+    const struct rect detail = { rect.row + geometry.list_rows, rect.col, geometry.detail_rows,
+                                 rect.cols };
     draw_lines(cells, draw_frame(cells, detail, FRAME_TOP_LINE, STYLE_KEY, "", ""), 0, STYLE_PLAIN,
-               menu->row[menu->at].help);
+               menu->row[menu->cursor].help);
 }
 
 /* Adds what a screen reader says: the row under the cursor. */
-static void speak(const struct dashboard *d, struct text *out) {
-    const struct menu_row *row = &menu->row[menu->at];
+static void describe_for_screen_reader(const struct dashboard *d, struct text *out) {
+    const struct menu_row *row = &menu->row[menu->cursor];
     (void)d;
-    if (menu->at < menu->count)
+    if (menu->cursor < menu->count)
         text_addf(out, "%s: %s", row->name, row->help);
 }
 
 /* Moves the cursor by the rows that the key scrolls: to the first choice that is at least that
  * far away, or else to the last one in that direction. */
 static void move(struct dashboard *d) {
-    const int lines = key_lines(d), step = lines < 0 ? -1 : 1, from = menu->at;
-    const int rows = touch_is_on() ? lines / FINGER_ROWS : lines;
+    const int lines = key_lines(d), step = lines < 0 ? -1 : 1, from = menu->cursor;
+    const int rows = touch_is_on() ? lines / TOUCH_ROWS : lines;
     for (int at = from + step; at >= 0 && at < menu->count; at += step) {
         if (menu->row[at].kind != MENU_CHOICE)
             continue;
-        menu->at = at;
+        menu->cursor = at;
         /* Multiplying by `step` makes both distances positive. */
         if ((at - from) * step >= rows * step)
             break;
@@ -251,18 +253,18 @@ static void move(struct dashboard *d) {
 
 /* Closes the menu and calls its callback, if the cursor is on a choice. */
 static void choose_row(struct dashboard *d) {
-    if (menu->at >= menu->count || menu->row[menu->at].kind != MENU_CHOICE)
+    if (menu->cursor >= menu->count || menu->row[menu->cursor].kind != MENU_CHOICE)
         return;
     /* Close all sheets and dialogs, including a search on top of the menu. */
-    page_home(d);
+    page_close_overlays(d);
     state.on_choice(d, menu);
 }
 
 /* Chooses the row that was clicked.  Returns false if the click was on something else. */
-static bool click(struct dashboard *d, struct click what) {
-    if (what.on != CLICK_ROW)
+static bool click(struct dashboard *d, struct click clicked) {
+    if (clicked.target != CLICK_ROW)
         return false;
-    menu->at = (int)what.number;
+    menu->cursor = (int)clicked.number;
     choose_row(d);
     return true;
 }
@@ -277,14 +279,14 @@ static void search(struct dashboard *d) {
     if (is_searchable(d))
         input_open(d, &search_page, &state.search, refill);
     else
-        answer_refuse(d, "this menu is too short for a search");
+        status_message_error(d, "this menu is too short for a search");
 }
 
 static const struct key keys[] = {
-    { "Enter", choose_row, "choose", "choose the row under the cursor", .also = "Space" },
-    { "Up Down", move, "move", "from row to row", .also = "Tab S-Tab " KEYS_SCROLL_ALSO },
+    { "Enter", choose_row, "choose", "choose the row under the cursor", .aliases = "Space" },
+    { "Up Down", move, "move", "from row to row", .aliases = "Tab S-Tab " KEYS_SCROLL_ALIASES },
     { "/", search, "search", "library: show only rows that contain a text",
-      .useful = is_searchable },
+      .is_useful = is_searchable },
     { 0 },
 };
 
@@ -294,5 +296,5 @@ const struct page menu_page = {
     .keys = keys,
     .draw = draw,
     .click = click,
-    .speak = speak,
+    .describe_for_screen_reader = describe_for_screen_reader,
 };

@@ -38,12 +38,12 @@ static char title[32]; /* of the open sheet */
 
 const char *output_last_line(const struct dashboard *d, uint8_t node) {
     const int64_t read_us = last_lines[node].read_us;
-    const bool runs = d->live && d->view->header.subject->runs_command;
+    const bool runs = d->is_live && d->view->header.subject->runs_command;
     if (dashboard_has_logs(d))
         return "";
 
     if (runs && (read_us == 0 || d->real_us - read_us >= REREAD_US)) {
-        struct text last = text_in(last_lines[node].text, EVENT_TEXT_BYTES);
+        struct text last = text_init(last_lines[node].text, EVENT_TEXT_BYTES);
         struct text path = text_local(PATH_BYTES);
         engine_stderr(&d->session->engine, node, &last, &path);
         last_lines[node].read_us = d->real_us;
@@ -60,8 +60,8 @@ static const char *read_tail(const char *path, char tail[TAIL_BYTES + 1]) {
         return "";
 
     /* The seek fails if the file is shorter than that. */
-    const bool cut = fseek(file, -(long)TAIL_BYTES, SEEK_END) == 0;
-    if (!cut)
+    const bool is_truncated = fseek(file, -(long)TAIL_BYTES, SEEK_END) == 0;
+    if (!is_truncated)
         rewind(file);
     size_t length = fread(tail, 1, TAIL_BYTES, file);
     fclose(file);
@@ -73,14 +73,14 @@ static const char *read_tail(const char *path, char tail[TAIL_BYTES + 1]) {
     /* After a seek the first line is probably incomplete, and is dropped unless it is the only
      * one. */
     const char *newline = strchr(tail, '\n');
-    return cut && newline != NULL ? newline + 1 : tail;
+    return is_truncated && newline != NULL ? newline + 1 : tail;
 }
 
 bool output_add_tail(struct sheet *sheet, const char *path, enum style style, const char *status) {
     char bytes[TAIL_BYTES + 1], line[TAIL_BYTES];
     const char *const tail = read_tail(path, bytes);
     /* The sheet shows its end until the user scrolls up. */
-    sheet->follows = true;
+    sheet->follows_end = true;
     if (sheet->cells == NULL)
         sheet->row++;
     else
@@ -103,10 +103,10 @@ bool output_add_tail(struct sheet *sheet, const char *path, enum style style, co
 static void fill(const struct dashboard *d, struct sheet *sheet) {
     struct text path = text_local(PATH_BYTES), last = text_local(LINE_BYTES);
     /* A recording has no engine, and leaves the path empty. */
-    if (d->live)
+    if (d->is_live)
         engine_stderr(&d->session->engine, d->selected, &last, &path);
 
-    const char *name = subject_node_look(d->view->state, d->selected, d->now_us).log_name;
+    const char *name = subject_node_appearance(d->view->state, d->selected, d->now_us).log_name;
     sheet->title = text_format(title, sizeof title, "%s of %s", name != NULL ? name : "stderr",
                                node_name(d->selected));
     if (path.length == 0)
@@ -119,7 +119,8 @@ static void fill(const struct dashboard *d, struct sheet *sheet) {
 /* Returns whether the sheet may open; if the nodes are no programs, it tells the user so. */
 static bool open_output(struct dashboard *d) {
     return d->view->header.subject->runs_command ||
-           answer_refuse(d, "only programs write to stderr; these nodes run the built-in election");
+           status_message_error(
+               d, "only programs write to stderr; these nodes run the built-in election");
 }
 
 static const struct key keys[] = {
@@ -130,9 +131,9 @@ static const struct key keys[] = {
 const struct page output_page = {
     .title = "Program output",
     .kind = PAGE_SHEET,
-    .yields_to_faults = true,
+    .passes_fault_keys = true,
     .key = { "o", key_page, "output", "show the node's output", .rank = 6, .when = IF_STDERR,
-             .works = IF_PROCESSES },
+             .available = IF_PROCESSES },
     .keys = keys,
     .fill = fill,
     .open = open_output,

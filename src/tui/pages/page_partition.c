@@ -32,7 +32,7 @@
 static uint8_t partition_group[NODES_MAX]; /* of each node; below NODES_MAX */
 
 /* The groups are still those that the dialog has suggested, and follow the leader. */
-static bool suggested;
+static bool is_suggested;
 
 bool partition_command(const struct dashboard *d, struct command *out) {
     if (page_on_top(d) != &partition_page)
@@ -68,7 +68,7 @@ static void set_groups(const struct node_set *side, uint8_t nodes) {
 /* Puts the leader and a minority into the first group, unless the user has chosen the groups.  The
  * leader may change while the dialog is open. */
 static void suggest_groups(const struct dashboard *d) {
-    if (!suggested)
+    if (!is_suggested)
         return;
 
     const struct node_set minority = targets_minority(d);
@@ -79,7 +79,7 @@ static void suggest_groups(const struct dashboard *d) {
 
 /* The suggested partition is aimed at the leader.  Would it have to wait for one? */
 static bool waits_for_leader(const struct dashboard *d) {
-    return suggested && pending_would_wait(d);
+    return is_suggested && pending_would_wait(d);
 }
 
 /* Closes the dialog and carries out its command. */
@@ -91,13 +91,13 @@ static void apply(struct dashboard *d) {
     page_close(d);
 
     if (!has_command)
-        answer_refuse(d, "all nodes are in one group, so there is nothing to partition");
+        status_message_error(d, "all nodes are in one group, so there is nothing to partition");
     else if (waits)
         pending_add(d, PENDING_PARTITION);
     else if (command.kind == COMMAND_PARTITION && state_reflects(d->view->state, &command))
-        answer_refuse(d, "the network is partitioned like this already: h heals it");
-    else if (act_prepare(d))
-        act_on_ring(d, &command, 1);
+        status_message_error(d, "the network is partitioned like this already: h heals it");
+    else if (action_prepare(d))
+        action_submit(d, &command, 1);
 }
 
 /* Draws the dialog's statement and what it means in the message row, unless an error is shown
@@ -109,7 +109,7 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (page_on_top(d) != &partition_page)
         return;
     suggest_groups(d);
-    if (d->answer_bad && d->answer[0] != '\0')
+    if (d->status_is_error && d->status_message[0] != '\0')
         return;
 
     if (!partition_command(d, &command)) {
@@ -132,23 +132,25 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     if (rect.rows > 1)
         draw_lines(cells, rect, 1, STYLE_PLAIN, touch_hint(meaning.data).data);
     else
-        draw_text_cut(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN, meaning.data);
+        draw_text_truncated(cells, rect, 0, 3 + cols, rect.cols - cols - 4, STYLE_PLAIN,
+                            meaning.data);
 }
 
 /* Chooses the groups that the partition dialog starts with: what a lesson asks for, or the
  * groups that exist already, or else the leader with a minority.  Returns true: it always opens. */
 static bool open_partition(struct dashboard *d) {
     struct cuts cuts = d->view->state->cuts;
-    struct command asked[STATEMENT_COMMANDS_MAX];
+    struct command requested[STATEMENT_COMMANDS_MAX];
     struct node_set side[NODES_MAX];
-    /* Apply the command that a lesson asks the user for to a copy of the cuts.  player_asked()
-     * returns the number of such commands, and cuts_command() ignores one that is not about
-     * links.  A heal would leave no groups to show. */
-    if (player_asked(&d->session->player, asked) > 0 && asked[0].kind != COMMAND_HEAL)
-        cuts_command(&cuts, &asked[0]);
+    /* Apply the command that a lesson asks the user for to a copy of the cuts.
+     * runner_requested_commands() returns the number of such commands, and cuts_apply() ignores one
+     * that is not about links.  A heal would leave no groups to show. */
+    if (runner_requested_commands(&d->session->runner, requested) > 0 &&
+        requested[0].kind != COMMAND_HEAL)
+        cuts_apply(&cuts, &requested[0]);
 
     /* cuts_sides() fills in the connected groups, and returns their number. */
-    suggested = cuts_sides(&cuts, side) == 1;
+    is_suggested = cuts_sides(&cuts, side) == 1;
     set_groups(side, d->view->nodes);
     suggest_groups(d);
     return true;
@@ -170,7 +172,7 @@ static void to_new_group(struct dashboard *d) {
         group++;
 
     partition_group[d->selected] = group;
-    suggested = false;
+    is_suggested = false;
 }
 
 /* Moves a node to the next group, or to a new one if there is no other.  Space moves the selected
@@ -183,7 +185,7 @@ static void to_next_group(struct dashboard *d) {
         const uint8_t group = (uint8_t)((partition_group[d->selected] + step) % NODES_MAX);
         if (has_other_node(d, group)) {
             partition_group[d->selected] = group;
-            suggested = false;
+            is_suggested = false;
             return;
         }
     }
@@ -191,10 +193,10 @@ static void to_next_group(struct dashboard *d) {
 }
 
 static const struct key partition_keys[] = {
-    { "Enter", apply, "apply", "apply the partition; so does a second p", .also = "p",
+    { "Enter", apply, "apply", "apply the partition; so does a second p", .aliases = "p",
       .flags = KEY_PINNED },
     { "1-9", to_next_group, "move a node",
-      "move this node into the next group; Space moves the selected one", .also = "0 Space" },
+      "move this node into the next group; Space moves the selected one", .aliases = "0 Space" },
     { "n", to_new_group, "new group", .help = "put the selected node into a group of its own" },
     { "Tab S-Tab", key_select, .help = "select another node", "Left Right Up Down" },
     { 0 },
@@ -203,9 +205,9 @@ static const struct key partition_keys[] = {
 const struct page partition_page = {
     .title = "Partition",
     .kind = PAGE_DIALOG,
-    .yields_to_faults = true,
+    .passes_fault_keys = true,
     .key = { "p", key_page, "partition", "partition the network", .rank = 1,
-             KEY_ACTS | KEY_ESSENTIAL },
+             KEY_CHANGES_CLUSTER | KEY_ESSENTIAL },
     .keys = partition_keys,
     .draw = draw,
     .open = open_partition,

@@ -1,6 +1,6 @@
 /* The `:` line: statements of the scenario language, settings, and the dashboard's own words.
  *
- * The own words are in prompt_words[]; each run_ function gets the `rest` of the line after its
+ * The own words are in prompt_commands[]; each run_ function gets the `rest` of the line after its
  * word.  A function that returns false has put the mistake into the answer, and the line comes back
  * for correction with a caret at prompt.error_at. */
 #include "tui/pages/page_prompt.h"
@@ -60,9 +60,10 @@ enum { HISTORY_MAX = 50 };
 /* It outlasts a run, for the sake of the history. */
 static struct {
     struct line line;
-    char error[ANSWER_BYTES];                   /* "": none */
-    int error_at;                               /* byte of the line */
-    char history[HISTORY_MAX + 1][TYPED_BYTES]; /* oldest first; behind them the unfinished line */
+    char error[STATUS_MESSAGE_BYTES]; /* "": none */
+    int error_at;                     /* byte of the line */
+    char history[HISTORY_MAX + 1]
+                [PROMPT_LINE_BYTES]; /* oldest first; behind them the unfinished line */
     int history_count, history_at;
 } prompt;
 
@@ -70,31 +71,32 @@ static struct {
 
 /* Reports a parse error, and moves the caret from the start of the parsed text to the mistake.
  * Returns false. */
-static bool refuse(struct dashboard *d, const struct statement_error *error) {
+static bool report_parse_error(struct dashboard *d, const struct statement_error *error) {
     prompt.error_at += (int)error->column - 1;
-    return answer_refuse(d, "%s", error->message);
+    return status_message_error(d, "%s", error->message);
 }
 
 /* Carries out `restart [SETTINGS]`: starts the run again with these settings changed. */
 static bool run_restart(struct dashboard *d, const char *rest) {
-    struct settings over;
+    struct settings overrides;
     struct statement_error error;
-    return settings_parse(&over, rest, &error) ? next_again(d, &over) : refuse(d, &error);
+    return settings_parse(&overrides, rest, &error) ? next_run_restart(d, &overrides)
+                                                    : report_parse_error(d, &error);
 }
 
 /* Carries out `beside`: "off" closes the second cluster that runs beside this one for
  * comparison, nothing opens a menu of such worlds, and anything else describes the one to start. */
-static bool run_beside(struct dashboard *d, const char *rest) {
-    struct settings over;
+static bool run_compare(struct dashboard *d, const char *rest) {
+    struct settings overrides;
     struct statement_error error;
     if (text_equal(rest, "off"))
-        worlds_close(d);
+        compare_mode_close(d);
     else if (*rest == '\0')
-        menu_worlds(d);
-    else if (second_run_parse(&over, rest, &error))
-        return worlds_choose(d, &over);
+        menu_comparison(d);
+    else if (comparison_parse(&overrides, rest, &error))
+        return compare_mode_choose(d, &overrides);
     else
-        return refuse(d, &error);
+        return report_parse_error(d, &error);
 
     return true;
 }
@@ -102,7 +104,7 @@ static bool run_beside(struct dashboard *d, const char *rest) {
 /* Carries out `until`, which sets or clears the condition on which the clock stops. */
 static bool run_until(struct dashboard *d, const char *rest) {
     struct statement_error error;
-    return breakpoint_command(d, rest, &error) || refuse(d, &error);
+    return breakpoint_command(d, rest, &error) || report_parse_error(d, &error);
 }
 
 static const char *theme_name(int i) {
@@ -111,27 +113,27 @@ static const char *theme_name(int i) {
 
 /* Carries out `speed` or `theme`, by parsing the whole line as one of the config file.  If the
  * speed is still UINT32_MAX afterwards, the line has set the theme. */
-static bool run_choice(struct dashboard *d, const char *rest) {
-    struct choices choices = { d->theme, UINT32_MAX };
+static bool run_preference(struct dashboard *d, const char *rest) {
+    struct preferences preferences = { d->theme, UINT32_MAX };
     struct statement_error error;
     (void)rest;
-    if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &choices, &error))
-        return refuse(d, &error);
+    if (!config_parse(prompt.line.text, (size_t)prompt.line.length, &preferences, &error))
+        return report_parse_error(d, &error);
 
-    d->theme = choices.theme;
-    if (choices.speed_permille != UINT32_MAX)
-        speed_set(d, choices.speed_permille);
+    d->theme = preferences.theme;
+    if (preferences.speed_permille != UINT32_MAX)
+        speed_set(d, preferences.speed_permille);
     else
-        d->theme_chosen = true;
+        d->is_theme_chosen = true;
 
     return true;
 }
 
-static const struct prompt_word prompt_words[] = {
-    { "play", "play NAME|FILE", "play a scenario on this cluster", library_play,
-      .name = library_name },
+static const struct prompt_command prompt_commands[] = {
+    { "play", "play NAME|FILE", "play a scenario on this cluster", scenario_control_start,
+      .name = scenario_control_builtin_name },
     { "open", "open NAME|FILE", "start a scenario on a new cluster, in place of this one",
-      next_open, .name = library_name },
+      next_run_open, .name = scenario_control_builtin_name },
     { "restart", "restart [SETTINGS]",
       "start over with the same seed; so does a setting alone: quorum none, nodes 7, lease 2s",
       .run = run_restart },
@@ -139,8 +141,8 @@ static const struct prompt_word prompt_words[] = {
       .action = menu_elections },
     { "beside", "beside [CLUSTER | off]",
       "show a second cluster with the same faults: quorum none, raft, python3 node.py, built-in",
-      run_beside, .name = worlds_name },
-    { "stop", "stop", "stop the scenario; what it did stays", .action = library_stop },
+      run_compare, .name = compare_mode_program_name },
+    { "stop", "stop", "stop the scenario; what it did stays", .action = scenario_control_stop },
     { "until", "until [CONDITION | off]",
       "stop the clock when a condition becomes true: leader A, term 4, lease < 200ms, violation",
       .run = run_until },
@@ -148,9 +150,10 @@ static const struct prompt_word prompt_words[] = {
     { "save-screen", "save-screen [NAME]", "write the screen as a new .txt, .ans or .svg file",
       .run = save_screen },
     { "report", "report [NAME]", "write a report as a new .html or .md file", .run = save_report },
-    { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto", .run = run_choice },
-    { "theme", "theme NAME", "choose other colours", run_choice, .name = theme_name },
-    { "forget", "forget", "forget which lessons are done", .action = progress_forget },
+    { "speed", "speed X", "speed of the cluster's clock, 0.01 to 10, or auto",
+      .run = run_preference },
+    { "theme", "theme NAME", "choose other colours", run_preference, .name = theme_name },
+    { "forget", "forget", "forget which lessons are done", .action = progress_reset },
     { "help", "help [TEXT]", "every word, command and statement; only lines that contain a text",
       .run = glossary_open },
     { "stop-clock", "stop-clock", "stop or start the clock", .action = key_pause },
@@ -159,13 +162,13 @@ static const struct prompt_word prompt_words[] = {
     { "q", "q", .action = key_quit },
 };
 
-bool prompt_word_at(const struct dashboard *d, int nth, struct prompt_word *out) {
+bool prompt_command_at(const struct dashboard *d, int nth, struct prompt_command *out) {
     const struct node_job *job = subject_tui_of(d->view->header.subject)->job;
-    const int count = (int)COUNT_OF(prompt_words);
+    const int count = (int)COUNT_OF(prompt_commands);
     if (nth < count)
-        *out = prompt_words[nth];
+        *out = prompt_commands[nth];
     else if (nth == count && job != NULL)
-        *out = (struct prompt_word){ job->word, job->syntax, job->help, .run = job_start };
+        *out = (struct prompt_command){ job->word, job->syntax, job->help, .run = job_start };
     else
         return false;
 
@@ -174,12 +177,12 @@ bool prompt_word_at(const struct dashboard *d, int nth, struct prompt_word *out)
 
 /* Is `word` the whole first word of the text? */
 static bool begins_with_word(const char *text, const char *word) {
-    return strcspn(text, " ") == strlen(word) && text_starts(text, word);
+    return strcspn(text, " ") == strlen(word) && text_starts_with(text, word);
 }
 
 /* Finds the own word that the text begins with.  Returns false if there is none. */
-static bool find_word(const struct dashboard *d, const char *text, struct prompt_word *out) {
-    for (int i = 0; prompt_word_at(d, i, out); i++) {
+static bool find_command(const struct dashboard *d, const char *text, struct prompt_command *out) {
+    for (int i = 0; prompt_command_at(d, i, out); i++) {
         if (begins_with_word(text, out->word))
             return true;
     }
@@ -188,17 +191,17 @@ static bool find_word(const struct dashboard *d, const char *text, struct prompt
 
 /* ---- completion ------------------------------------------------------------------------------ */
 
-/* Finds the completions for the argument of the own word `own`, of which the first `typed` bytes
- * of `rest` are before the cursor.  out->start becomes the offset in `rest` of the word to
+/* Finds the completions for the argument of the own word `command`, of which the first `typed`
+ * bytes of `rest` are before the cursor.  out->start becomes the offset in `rest` of the word to
  * complete.  `nodes` is the size of the cluster. */
-static void complete_rest(const struct prompt_word *own, const char *rest, size_t typed,
-                          uint8_t nodes, struct completion_words *out) {
+static void complete_argument(const struct prompt_command *command, const char *rest, size_t typed,
+                              uint8_t nodes, struct completions *out) {
     /* A `start` of 0 means that the cursor is in the first word of the argument. */
-    if (own->run == run_until) {
+    if (command->run == run_until) {
         completion_find(SYNTAX_CONDITION, rest, typed, nodes, out);
         if (out->start == 0)
             completion_offer(out, "off", rest, typed);
-    } else if (own->run == run_beside || own->run == run_restart) {
+    } else if (command->run == run_compare || command->run == run_restart) {
         /* Settings may change the number of nodes.  Names of worlds are offered only as the
          * first word, once something of it is typed. */
         completion_find(SYNTAX_SETTINGS, rest, typed, NODES_MAX, out);
@@ -206,33 +209,33 @@ static void complete_rest(const struct prompt_word *own, const char *rest, size_
             return;
     } else {
         /* Only `q` has no help. */
-        text_format(out->hint, sizeof out->hint, "%s: %s", own->syntax,
-                    own->help != NULL ? own->help : "quit");
+        text_format(out->hint, sizeof out->hint, "%s: %s", command->syntax,
+                    command->help != NULL ? command->help : "quit");
     }
 
     /* The word of a job is followed by a node. */
-    for (uint8_t i = 0; own->run == job_start && i < nodes; i++)
+    for (uint8_t i = 0; command->run == job_start && i < nodes; i++)
         completion_offer(out, node_name(i), rest, typed);
-    for (int i = 0; own->name != NULL && own->name(i) != NULL; i++)
-        completion_offer(out, own->name(i), rest, typed);
+    for (int i = 0; command->name != NULL && command->name(i) != NULL; i++)
+        completion_offer(out, command->name(i), rest, typed);
 }
 
 /* Finds the words that could be typed at the cursor; out->start becomes the offset in the line
  * of the word that they complete. */
 static void find_candidates(const struct dashboard *d, const struct line *line,
-                            struct completion_words *out) {
+                            struct completions *out) {
     const char *text = line->text;
     const size_t cursor = (size_t)line->cursor, begin = strspn(text, " ");
-    struct prompt_word own;
+    struct prompt_command command;
     memset(out, 0, sizeof *out);
 
-    /* The cursor is behind an own word, so complete its argument.  complete_rest() counts from
+    /* The cursor is behind an own word, so complete its argument.  complete_argument() counts from
      * `rest`, hence the addition. */
-    if (find_word(d, text + begin, &own) && cursor > begin + strlen(own.word)) {
-        size_t rest = begin + strlen(own.word);
+    if (find_command(d, text + begin, &command) && cursor > begin + strlen(command.word)) {
+        size_t rest = begin + strlen(command.word);
         while (rest < cursor && text[rest] == ' ')
             rest++;
-        complete_rest(&own, text + rest, cursor - rest, d->view->nodes, out);
+        complete_argument(&command, text + rest, cursor - rest, d->view->nodes, out);
 
         out->start += rest;
         return;
@@ -242,23 +245,24 @@ static void find_candidates(const struct dashboard *d, const struct line *line,
      * settings, which can name any node because they may change the number of nodes. */
     completion_find(SYNTAX_STATEMENT, text, cursor, d->view->nodes, out);
     if (begin < out->start) { /* our words and settings only begin a line */
-        completion_offer_own(out, &d->view->header, text, cursor);
+        completion_offer_custom(out, &d->view->header, text, cursor);
         if (out->count == 0)
             completion_find(SYNTAX_SETTINGS, text, cursor, NODES_MAX, out);
         return;
     }
 
     /* The cursor is in the first word: add our listed words and the settings to the statements. */
-    for (int i = 0; prompt_word_at(d, i, &own); i++) {
-        if (own.help != NULL)
-            completion_offer(out, own.word, text, cursor);
+    for (int i = 0; prompt_command_at(d, i, &command); i++) {
+        if (command.help != NULL)
+            completion_offer(out, command.word, text, cursor);
     }
 
     /* `kinds` would only be in the way of `kill`, where there can be none. */
-    const bool has_kinds = subject_lacks_feature(d->view->header.subject, FEATURE_KINDS) == NULL;
+    const bool has_kinds =
+        subject_missing_feature_reason(d->view->header.subject, FEATURE_KINDS) == NULL;
     for (enum setting i = 0; i < settings_count(); i++) {
-        if (i != SETTING_NAME && (has_kinds || !text_equal(setting_word(i), "kinds")))
-            completion_offer(out, setting_word(i), text, cursor);
+        if (i != SETTING_NAME && (has_kinds || !text_equal(setting_name(i), "kinds")))
+            completion_offer(out, setting_name(i), text, cursor);
     }
 }
 
@@ -279,7 +283,7 @@ static void resolve_node_digits(const struct dashboard *d, struct line *line) {
             strchr(separators, line->text[at + 1]) == NULL)
             continue;
 
-        struct completion_words candidates;
+        struct completions candidates;
         struct line before = *line;
         before.cursor = at;
         find_candidates(d, &before, &candidates);
@@ -300,7 +304,7 @@ static void clear_error(struct dashboard *d) {
  * only one. */
 static void complete(struct dashboard *d) {
     struct line *line = &prompt.line;
-    struct completion_words candidates;
+    struct completions candidates;
     find_candidates(d, &prompt.line, &candidates);
     if (candidates.count == 0)
         return;
@@ -329,9 +333,10 @@ static void add_to_history(void) {
     if (last >= 0 && text_equal(prompt.history[last], prompt.line.text))
         return;
     if (prompt.history_count == HISTORY_MAX)
-        memmove(prompt.history, prompt.history + 1, (size_t)--prompt.history_count * TYPED_BYTES);
+        memmove(prompt.history, prompt.history + 1,
+                (size_t)--prompt.history_count * PROMPT_LINE_BYTES);
 
-    memcpy(prompt.history[prompt.history_count++], prompt.line.text, TYPED_BYTES);
+    memcpy(prompt.history[prompt.history_count++], prompt.line.text, PROMPT_LINE_BYTES);
     prompt.history_at = prompt.history_count;
 }
 
@@ -342,7 +347,7 @@ static void recall(struct dashboard *d) {
     if (at < 0 || at > prompt.history_count)
         return;
     if (prompt.history_at == prompt.history_count)
-        memcpy(prompt.history[prompt.history_count], prompt.line.text, TYPED_BYTES);
+        memcpy(prompt.history[prompt.history_count], prompt.line.text, PROMPT_LINE_BYTES);
 
     prompt.history_at = at;
     line_set(&prompt.line, prompt.history[at]);
@@ -371,14 +376,14 @@ const char *prompt_error(void) {
 
 /* Starts to watch an `expect` statement, whose verdict comes later as an event. */
 static void begin_expect(struct dashboard *d, const struct statement *statement) {
-    struct err_info why;
-    if (!session_expect(d->session, statement, &why)) {
-        answer_refuse(d, "%s", why.text);
+    struct err_info error;
+    if (!session_expect(d->session, statement, &error)) {
+        status_message_error(d, "%s", error.text);
         return;
     }
 
-    answer_with(d, "watching...");
-    intake_events(d); /* take in the events that this has caused, before the next key */
+    status_message_info(d, "watching...");
+    ingest_events(d); /* take in the events that this has caused, before the next key */
 }
 
 /* Carries out a parsed statement at once.  It refuses those that only make sense in a scenario,
@@ -386,17 +391,18 @@ static void begin_expect(struct dashboard *d, const struct statement *statement)
 static bool run_statement(struct dashboard *d, const struct statement *statement) {
     struct command commands[STATEMENT_COMMANDS_MAX];
     struct statement_error error;
-    struct text warning = text_local(ANSWER_BYTES);
-    if (!statement_suits(statement, &d->view->header, &error))
-        return answer_refuse(d, "%s", error.message);
+    struct text warning = text_local(STATUS_MESSAGE_BYTES);
+    if (!statement_validate(statement, &d->view->header, &error))
+        return status_message_error(d, "%s", error.message);
     if (statement->kind == STATEMENT_WAIT)
-        return answer_refuse(
+        return status_message_error(
             d, "`wait` works only in a scenario; `until` stops the clock when this is true");
     /* The kinds from STATEMENT_SAY on are the steps of a lesson. */
     if (statement->kind >= STATEMENT_SAY)
-        return answer_refuse(d, "this statement works only in a scenario file; use quit to leave");
+        return status_message_error(
+            d, "this statement works only in a scenario file; use quit to leave");
     /* If the cluster cannot be acted on, this call puts the reason into the answer. */
-    if (!act_prepare(d))
+    if (!action_prepare(d))
         return false;
 
     add_to_history();
@@ -409,46 +415,47 @@ static bool run_statement(struct dashboard *d, const struct statement *statement
 
     /* Resolve words such as `leader` and `others` to nodes. */
     const uint8_t leader = state_leader(d->view->state, d->now_us);
-    const struct who_context whom = who_context_now(d->view->state, leader);
-    const int count = statement_commands(statement, &whom, commands);
-    const char *missing = who_lacks_store(&statement->words, d->view->state);
+    const struct selector_context context = selector_context_current(d->view->state, leader);
+    const int count = statement_commands(statement, &context, commands);
+    const char *missing = selectors_missing_store_reason(&statement->selectors, d->view->state);
     if (missing != NULL)
-        return answer_refuse(d, "%s", missing);
+        return status_message_error(d, "%s", missing);
     if (count == 0 && leader == NODE_NONE)
-        return answer_refuse(d, "there is no leader at the moment, so `leader` names no node");
+        return status_message_error(d,
+                                    "there is no leader at the moment, so `leader` names no node");
     if (count == 0)
-        return answer_refuse(d, "that names no node at the moment");
+        return status_message_error(d, "that names no node at the moment");
     /* A drift beyond what the timers allow for gets a warning, but is carried out. */
     if (command_warn(&commands[0], d->view->header.elect.timers.drift_ppm, &warning))
-        answer_refuse(d, "%s", warning.data);
+        status_message_error(d, "%s", warning.data);
 
-    act_on_ring(d, commands, count);
+    action_submit(d, commands, count);
     return true;
 }
 
 /* Is this line, which is no valid statement, meant as settings?  It is if it begins with the
  * word of a setting; if a command has that word too, it must also parse as settings. */
 static bool is_settings(const char *text) {
-    struct settings over;
+    struct settings overrides;
     struct statement_error error;
     for (enum setting i = 0; i < settings_count(); i++) {
-        const char *word = setting_word(i);
+        const char *word = setting_name(i);
         if (i == SETTING_NAME || !begins_with_word(text, word))
             continue;
         /* `drift 5000` is a setting, but `drift A 5000` is a command. */
-        return command_by_word(word) == NULL || settings_parse(&over, text, &error);
+        return command_by_word(word) == NULL || settings_parse(&overrides, text, &error);
     }
 
     return false;
 }
 
 /* Returns the own word that the first word of a line was probably meant to be, or NULL. */
-static const char *nearest_own_word(const struct dashboard *d, const char *text) {
+static const char *nearest_command(const struct dashboard *d, const char *text) {
     const char *typed = text_temp("%.*s", (int)strcspn(text, " "), text);
-    struct prompt_word own;
-    for (int i = 0; prompt_word_at(d, i, &own); i++) {
-        if (own.help != NULL && text_nearest(typed, &own.word, 1) != NULL)
-            return own.word;
+    struct prompt_command command;
+    for (int i = 0; prompt_command_at(d, i, &command); i++) {
+        if (command.help != NULL && text_closest_match(typed, &command.word, 1) != NULL)
+            return command.word;
     }
 
     return NULL;
@@ -457,7 +464,7 @@ static const char *nearest_own_word(const struct dashboard *d, const char *text)
 /* Runs the typed line: as one of the own words, else as a statement, else as settings.  Returns
  * false if it has a mistake; then the answer says what is wrong at prompt.error_at. */
 static bool run_line(struct dashboard *d) {
-    char line[TYPED_BYTES];
+    char line[PROMPT_LINE_BYTES];
     struct statement statement;
     struct statement_error error;
     int64_t us;
@@ -468,21 +475,21 @@ static bool run_line(struct dashboard *d) {
 
     const char *text = line + strspn(line, " ");
 
-    struct prompt_word own;
+    struct prompt_command command;
     prompt.error_at = 0;
     if (*text == '\0')
         return true;
 
-    if (find_word(d, text, &own)) {
-        const char *rest = text + strlen(own.word) + strspn(text + strlen(own.word), " ");
+    if (find_command(d, text, &command)) {
+        const char *rest = text + strlen(command.word) + strspn(text + strlen(command.word), " ");
         add_to_history();
         prompt.error_at = (int)(rest - line);
-        if (own.run != NULL)
-            return own.run(d, rest);
+        if (command.run != NULL)
+            return command.run(d, rest);
         if (*rest != '\0')
-            return answer_refuse(d, "expected nothing more");
+            return status_message_error(d, "expected nothing more");
 
-        own.action(d);
+        command.action(d);
         return true;
     }
 
@@ -495,35 +502,35 @@ static bool run_line(struct dashboard *d) {
      * previous step), or be settings.  If it is neither, the statement's error is reported. */
     const char *time = text + (*text == '+');
     const bool has_time = text_parse_duration(time, strcspn(time, " "), &us);
-    const bool is_first_wrong = error.column == (uint32_t)(text - line) + 1;
-    const char *meant = is_first_wrong ? nearest_own_word(d, text) : NULL;
-    if (meant != NULL && !is_settings(text))
-        return answer_refuse(d, "unknown word; did you mean `%s`?", meant);
+    const bool is_first_word_invalid = error.column == (uint32_t)(text - line) + 1;
+    const char *suggestion = is_first_word_invalid ? nearest_command(d, text) : NULL;
+    if (suggestion != NULL && !is_settings(text))
+        return status_message_error(d, "unknown word; did you mean `%s`?", suggestion);
     if (!has_time && !is_settings(text))
-        return refuse(d, &error);
+        return report_parse_error(d, &error);
 
     prompt.error_at = (int)(text - line);
     if (has_time)
-        return answer_refuse(d, "leave out the time: a statement is carried out at once");
+        return status_message_error(d, "leave out the time: a statement is carried out at once");
 
     return run_restart(d, text);
 }
 
 /* Handles Enter: closes the prompt and runs the line.  A line with a mistake comes back to be
  * corrected, with the error moved from the answer to the prompt. */
-static void accept(struct dashboard *d) {
+static void submit_line(struct dashboard *d) {
     page_close(d);
     resolve_node_digits(d, &prompt.line);
     if (run_line(d))
         return;
-    memcpy(prompt.error, d->answer, sizeof prompt.error);
-    answer_clear(d);
+    memcpy(prompt.error, d->status_message, sizeof prompt.error);
+    status_message_clear(d);
     page_open(d, &prompt_page);
 }
 
-void prompt_play(struct dashboard *d, const char *text) {
+void prompt_execute(struct dashboard *d, const char *text) {
     prompt_begin(d, text);
-    accept(d);
+    submit_line(d);
 }
 
 /* Draws the line in the message row.  Over the footer it draws a caret with the mistake on
@@ -542,16 +549,17 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
          * message goes to the right if it fits there or that side is the wider one.  Else it
          * ends left of the caret, or if it is too long for that starts at the margin and is cut. */
         if (col + 2 + width < rect.cols || col < rect.cols / 2)
-            draw_text_cut(cells, rect, 0, col + 2, rect.cols - col - 3, STYLE_ERROR, prompt.error);
+            draw_text_truncated(cells, rect, 0, col + 2, rect.cols - col - 3, STYLE_ERROR,
+                                prompt.error);
         else
-            draw_text_cut(cells, rect, 0, width + 2 <= col ? col - 1 - width : 1, col - 2,
-                          STYLE_ERROR, prompt.error);
+            draw_text_truncated(cells, rect, 0, width + 2 <= col ? col - 1 - width : 1, col - 2,
+                                STYLE_ERROR, prompt.error);
 
         return;
     }
 
-    struct completion_words candidates;
-    struct text hints = text_local(ANSWER_BYTES);
+    struct completions candidates;
+    struct text hints = text_local(STATUS_MESSAGE_BYTES);
     struct line resolved = prompt.line;
     resolve_node_digits(d, &resolved);
     find_candidates(d, &resolved, &candidates);
@@ -563,13 +571,13 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         return;
 
     draw_erase(cells, rect);
-    draw_text_cut(cells, rect, 0, 2, rect.cols - 3, STYLE_DIM, hints.data);
+    draw_text_truncated(cells, rect, 0, 2, rect.cols - 3, STYLE_DIM, hints.data);
 }
 
 static const struct key keys[] = {
-    { "Enter", accept, "run", .help = "run the line" },
+    { "Enter", submit_line, "run", .help = "run the line" },
     { "Tab", complete, "complete", .help = "complete the word" },
-    { "Up Down", recall, "history", "earlier and later statements", .also = "^P ^N" },
+    { "Up Down", recall, "history", "earlier and later statements", .aliases = "^P ^N" },
     { 0 },
 };
 

@@ -21,13 +21,13 @@ void search_open(struct dashboard *d) {
     input_open(d, &search_page, &searched->search, scroll_to_top);
 }
 
-bool search_lies_on(const struct dashboard *d, const struct page *page) {
+bool search_is_open_on(const struct dashboard *d, const struct page *page) {
     /* The dialog is only ever opened on a sheet, so the stack then has at least two pages. */
-    return page_on_top(d) == &search_page && d->on_top[d->on_top_count - 2] == page;
+    return page_on_top(d) == &search_page && d->overlay[d->overlay_count - 2] == page;
 }
 
 static bool is_on_menu(const struct dashboard *d) {
-    return search_lies_on(d, &menu_page);
+    return search_is_open_on(d, &menu_page);
 }
 
 /* Passes the key to the sheet below, by closing the dialog for a moment; it stays closed if the
@@ -47,7 +47,7 @@ static void pass_down(struct dashboard *d) {
 }
 
 static const struct key keys[] = {
-    { "Up Down", pass_down, "move", .useful = is_on_menu },
+    { "Up Down", pass_down, "move", .is_useful = is_on_menu },
     { "Enter", pass_down, "apply", .help = "keep the filter; in a menu: choose the row" },
     { 0 },
 };

@@ -53,9 +53,10 @@ enum {
 };
 
 static struct {
-    bool held;   /* the window stays at top_us; else it follows the time that is shown */
-    bool newest; /* when following: do not stay at the last election while nothing happens */
-    bool acks, picked;
+    bool is_pinned; /* the window stays at top_us; else it follows the time that is shown */
+    bool
+        follows_newest; /* when following: do not stay at the last election while nothing happens */
+    bool shows_acks, has_selection;
     int64_t top_us;
     int zoom;    /* steps nearer (> 0) or farther than the default */
     size_t pick; /* number in the history */
@@ -67,8 +68,8 @@ struct canvas {
     struct cells *cells;
     struct rect head, rect, detail; /* names of the lanes, the diagram, words about it */
     int spacing;
-    int scale;  /* the default, in scales_us */
-    bool stays; /* at the last election */
+    int scale;                /* the default, in scales_us */
+    bool is_at_last_election; /* at the last election */
     int64_t row_us, top_us;
 };
 
@@ -86,11 +87,11 @@ static int default_scale(const struct view *view, int rows) {
     /* 9 / 8: a little more than one period. */
     const int64_t span_us =
         time_max(timers->hop_us * view->nodes * 3 / 2, timers->heartbeat_us * 9 / 8);
-    const int64_t wanted_us = rows > 0 ? span_us / rows : timers->hop_us;
+    const int64_t ideal_us = rows > 0 ? span_us / rows : timers->hop_us;
     int at = 0;
     if (view->header.subject->runs_in_real_time)
         return SCALES - 2; /* its elections take seconds, not hops */
-    while (at + 1 < SCALES && scales_us[at] < wanted_us)
+    while (at + 1 < SCALES && scales_us[at] < ideal_us)
         at++;
     while (at > 0 && scales_us[at] > timers->hop_us / 2)
         at--;
@@ -100,15 +101,15 @@ static int default_scale(const struct view *view, int rows) {
 
 /* Returns the time of the last row that keeps the election of the newest leader in view. */
 static int64_t polled_election_us(const struct dashboard *d, int rows, int64_t row_us) {
-    const struct state *ring = d->view->state;
+    const struct state *cluster = d->view->state;
     int64_t us = 0;
-    if (state_leader(ring, d->now_us) == NODE_NONE)
+    if (state_leader(cluster, d->now_us) == NODE_NONE)
         return d->now_us;
 
-    for (uint8_t i = 0; i < ring->elect.nodes; i++) {
+    for (uint8_t i = 0; i < cluster->elect.nodes; i++) {
         /* changed_us, its last change of role or state, stands for the time of its election. */
-        if (state_leads(ring, i, d->now_us))
-            us = time_max(us, ring->node[i].changed_us);
+        if (state_is_leader(cluster, i, d->now_us))
+            us = time_max(us, cluster->node[i].changed_us);
     }
 
     return us + rows / 4 * row_us;
@@ -119,20 +120,20 @@ static int64_t polled_election_us(const struct dashboard *d, int rows, int64_t r
  * does. */
 static int64_t last_row_us(const struct canvas *canvas) {
     const struct dashboard *d = canvas->d;
-    const struct story *story = &d->view->story;
-    const struct state *ring = d->view->state;
-    const uint8_t leader = state_leader(ring, d->now_us);
+    const struct incident *incident = &d->view->incident;
+    const struct state *cluster = d->view->state;
+    const uint8_t leader = state_leader(cluster, d->now_us);
     int64_t us = d->now_us;
-    if (state.newest || story->count == 0)
+    if (state.follows_newest || incident->count == 0)
         return us;
     /* Once a node leads steadily, the window ends one row after it took its role.  Without a leader
      * or any message under way, the last step of the story is put in the middle. */
-    if (ring->subject->is_polled)
+    if (cluster->subject->is_polled)
         us = polled_election_us(d, canvas->rect.rows, canvas->row_us);
-    else if (story->over && leader != NODE_NONE)
-        us = ring->node[leader].changed_us + canvas->row_us;
-    else if (leader == NODE_NONE && !view_any_travels(d->view, d->now_us))
-        us = story->step[story->count - 1].last_us + canvas->rect.rows / 2 * canvas->row_us;
+    else if (incident->is_over && leader != NODE_NONE)
+        us = cluster->node[leader].changed_us + canvas->row_us;
+    else if (leader == NODE_NONE && !view_has_message_in_flight(d->view, d->now_us))
+        us = incident->steps[incident->count - 1].last_us + canvas->rect.rows / 2 * canvas->row_us;
 
     return time_min(us, d->now_us);
 }
@@ -144,12 +145,12 @@ static struct canvas lay_out(const struct dashboard *d) {
     struct canvas canvas = { .d = d };
     struct layout layout;
     if (!history_has(history, state.pick))
-        state.picked = false;
+        state.has_selection = false;
 
     screen_layout(d, &layout);
     /* `in` is the inside of the frame: below its title row and, if it is a whole box, within its
      * other three edges.  Its first row has the names of the lanes. */
-    const int box = layout.boxed && layout.body.rows > 2;
+    const int box = layout.is_boxed && layout.body.rows > 2;
     const struct rect in = { layout.body.row + 1, layout.body.col + box, layout.body.rows - 1 - box,
                              layout.body.cols - 2 * box };
     int cols = in.cols, rows = in.rows - 1;
@@ -160,9 +161,9 @@ static struct canvas lay_out(const struct dashboard *d) {
         canvas.detail = (struct rect){ in.row, in.col + cols + 2, in.rows, DETAIL_COLS - 2 };
     } else {
         /* The detail goes below the diagram, in four rows, two or none. */
-        const int words = rows >= 14 ? 4 : 2 * (rows >= 9);
-        rows -= words;
-        canvas.detail = (struct rect){ in.row + 1 + rows, in.col, words, cols };
+        const int detail_rows = rows >= 14 ? 4 : 2 * (rows >= 9);
+        rows -= detail_rows;
+        canvas.detail = (struct rect){ in.row + 1 + rows, in.col, detail_rows, cols };
     }
 
     canvas.head = (struct rect){ in.row, in.col, 1, cols };
@@ -173,13 +174,13 @@ static struct canvas lay_out(const struct dashboard *d) {
     canvas.scale = default_scale(d->view, rows);
     canvas.row_us = scales_us[clamp(canvas.scale - state.zoom, 0, SCALES - 1)];
     const int64_t last_us = last_row_us(&canvas);
-    canvas.stays = last_us < d->now_us;
-    canvas.top_us = state.held ? state.top_us : last_us - (rows - 1) * canvas.row_us;
+    canvas.is_at_last_election = last_us < d->now_us;
+    canvas.top_us = state.is_pinned ? state.top_us : last_us - (rows - 1) * canvas.row_us;
 
     /* A young run grows downwards, and what is forgotten is not shown.  The top is rounded down to
      * a whole row. */
     canvas.top_us =
-        time_max(canvas.top_us, history_from_us(history)) / canvas.row_us * canvas.row_us;
+        time_max(canvas.top_us, history_earliest_us(history)) / canvas.row_us * canvas.row_us;
     return canvas;
 }
 
@@ -231,36 +232,36 @@ static void draw_times(const struct canvas *canvas) {
 static void draw_lane(const struct canvas *canvas, int lane) {
     const struct dashboard *d = canvas->d;
     const uint8_t node = d->view->header.ring[lane % d->view->nodes];
-    const struct node_look shown = subject_node_look(d->view->state, node, d->now_us);
+    const struct node_appearance shown = subject_node_appearance(d->view->state, node, d->now_us);
     const int col = lane_col(canvas, lane);
     /* The caller ends the clickable part, after everything is drawn. */
-    cells_begin(canvas->cells, CLICK_NODE, node);
+    cells_begin_clickable(canvas->cells, CLICK_NODE, node);
 
     if (lane == d->view->nodes) {
         cells_text(canvas->cells, canvas->head, 0, col, STYLE_DIM, node_name(node));
     } else {
         const bool selected = node == d->selected;
         /* 12 columns hold name, glyph, a word of up to 9 letters, and a blank. */
-        const char *word = canvas->spacing >= 12 ? status_word(shown.status) : "";
-        const struct look look = shown.look;
+        const char *label = canvas->spacing >= 12 ? status_short_name(shown.status) : "";
+        const struct appearance appearance = shown.appearance;
         if (shown.role != NULL)
-            word = text_columns(shown.role) + 3 <= canvas->spacing ? shown.role : "";
+            label = text_columns(shown.role) + 3 <= canvas->spacing ? shown.role : "";
 
         if (selected)
             cells_text(canvas->cells, canvas->head, 0, col - 1, STYLE_KEY, "▸");
 
         cells_text(canvas->cells, canvas->head, 0, col, selected ? STYLE_KEY : STYLE_TITLE,
                    node_name(node));
-        cells_text(canvas->cells, canvas->head, 0, col + 1, look.style,
-                   text_temp("%s%s", look.glyph, word));
+        cells_text(canvas->cells, canvas->head, 0, col + 1, appearance.style,
+                   text_temp("%s%s", appearance.glyph, label));
     }
 
     /* Rows after the moment shown stay empty. */
     for (int row = 0; row < canvas->rect.rows && row <= row_at(canvas, d->now_us); row++) {
         const struct lane_cell *cell = &diagram.cell[node][row];
-        put(canvas, row, col, look_of_status[cell->status].line,
-            look_of_status[cell->status].style);
-        if (cell->bound)
+        put(canvas, row, col, appearance_of_status[cell->status].line,
+            appearance_of_status[cell->status].style);
+        if (cell->has_active_vote)
             put(canvas, row, col + 1, U'┊', STYLE_BAR);
     }
 }
@@ -270,16 +271,16 @@ static void draw_lane(const struct canvas *canvas, int lane) {
 /* How a message is drawn. */
 struct stroke {
     const struct arrow *arrow;
-    int from, to, step; /* columns; step: 1 to the right, -1 to the left */
-    int64_t until_us;   /* how far it has come */
-    struct look look;   /* a dotted line has no corners */
+    int from, to, step;           /* columns; step: 1 to the right, -1 to the left */
+    int64_t until_us;             /* how far it has come */
+    struct appearance appearance; /* a dotted line has no corners */
 };
 
 /* Works out between which columns a message runs, how far it has come, and what it looks like. */
 static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *arrow) {
     const struct view *view = canvas->d->view;
-    const struct state_flight *sent = &arrow->sent;
-    int from = view->place[sent->from], to = view->place[sent->to];
+    const struct state_message *sent = &arrow->sent;
+    int from = view->ring_position[sent->from], to = view->ring_position[sent->to];
 
     /* The first node has two lanes, 0 and `nodes`: use the nearer one.  On a tie, the choice
      * makes the message run to the right. */
@@ -290,22 +291,22 @@ static struct stroke stroke_of(const struct canvas *canvas, const struct arrow *
 
     struct stroke stroke = { arrow, lane_col(canvas, from), lane_col(canvas, to),
                              .step = to >= from ? 1 : -1 };
-    stroke.until_us = arrow->fate == FATE_UNDER_WAY ? canvas->d->now_us : arrow->end_us;
-    stroke.look = look_of_message[sent->message];
+    stroke.until_us = arrow->outcome == ARROW_IN_FLIGHT ? canvas->d->now_us : arrow->end_us;
+    stroke.appearance = appearance_of_message[sent->message];
     /* Without a type it is a message of the built-in election. */
-    if (sent->word[0] == '\0')
+    if (sent->type[0] == '\0')
         return stroke;
 
-    const bool routine = sent->routine || view_is_routine(view, sent->from, sent->word, TIME_NEVER);
-    stroke.look = (struct look){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
+    const bool routine = sent->routine || view_is_routine(view, sent->from, sent->type, TIME_NEVER);
+    stroke.appearance = (struct appearance){ routine ? STYLE_DIM : STYLE_HEARTBEAT, "•", U'─' };
     return stroke;
 }
 
 /* Returns the column that the message has reached at t_us, moving evenly from lane to lane. */
 static int col_at(const struct stroke *stroke, int64_t t_us) {
     const int64_t sent_us = stroke->arrow->sent.sent_us;
-    const int64_t whole_us = time_max(stroke->arrow->end_us - sent_us, 1);
-    return stroke->from + (int)((stroke->to - stroke->from) * (t_us - sent_us) / whole_us);
+    const int64_t transit_us = time_max(stroke->arrow->end_us - sent_us, 1);
+    return stroke->from + (int)((stroke->to - stroke->from) * (t_us - sent_us) / transit_us);
 }
 
 /* Returns the column where the line enters `row`: never on a lane in between, which would hide
@@ -324,9 +325,9 @@ static void put_line(const struct canvas *canvas, const struct stroke *stroke, i
     const uint32_t lane =
         is_lane(canvas, col) ? cells_at(canvas->cells, canvas->rect, row, col) : ' ';
     if (lane == ' ' || lane == U'·')
-        put(canvas, row, col, rune, stroke->look.style);
+        put(canvas, row, col, rune, stroke->appearance.style);
     else if (rune != U'·' && (lane == U'│' || lane == U'┼'))
-        put(canvas, row, col, rune == U'═' ? U'╪' : U'┼', stroke->look.style);
+        put(canvas, row, col, rune == U'═' ? U'╪' : U'┼', stroke->appearance.style);
 }
 
 /* Draws one row of the line, from the column where it enters to the one where it leaves, with a
@@ -349,8 +350,8 @@ static void draw_line_row(const struct canvas *canvas, const struct stroke *stro
     /* The product makes the test work in both directions.  A dotted line has a dot in every
      * second column; a line that enters and leaves in the same column is vertical. */
     for (int col = enter; (leave - col) * stroke->step >= 0; col += stroke->step) {
-        uint32_t rune = stroke->look.line;
-        if (stroke->look.line == U'·') {
+        uint32_t rune = stroke->appearance.line;
+        if (stroke->appearance.line == U'·') {
             if (col % 2 != 0)
                 continue;
         } else if (!first && col == enter) {
@@ -370,43 +371,43 @@ static void draw_head(const struct canvas *canvas, const struct stroke *stroke) 
      * discarded one did, but had no effect.  A travelling one is kept off both lanes. */
     const int row = row_at(canvas, stroke->until_us), end = stroke->to - stroke->step;
     int col = col_at(stroke, stroke->until_us);
-    switch (stroke->arrow->fate) {
-    case FATE_LOST:
+    switch (stroke->arrow->outcome) {
+    case ARROW_LOST:
         put(canvas, row, end, U'✗', STYLE_BAD);
         break;
-    case FATE_DISCARDED:
+    case ARROW_DISCARDED:
         put(canvas, row, end, U'∅', STYLE_DIM);
         break;
-    case FATE_ARRIVED:
-        if (stroke->look.line == U'·')
-            put(canvas, row, end, U'·', stroke->look.style);
+    case ARROW_ARRIVED:
+        if (stroke->appearance.line == U'·')
+            put(canvas, row, end, U'·', stroke->appearance.style);
         else
-            put(canvas, row, end, stroke->step > 0 ? U'▸' : U'◂', stroke->look.style);
+            put(canvas, row, end, stroke->step > 0 ? U'▸' : U'◂', stroke->appearance.style);
         break;
-    case FATE_UNDER_WAY:
+    case ARROW_IN_FLIGHT:
         if (col == stroke->from)
             col += stroke->step;
         cells_text(canvas->cells, canvas->rect, row, col == stroke->to ? end : col,
-                   stroke->look.style, stroke->look.glyph);
+                   stroke->appearance.style, stroke->appearance.glyph);
     }
 }
 
 /* Draws a label at the start of the line, if it fits: the letter of the message's origin, or the
  * type of a program's message. */
 static void draw_label(const struct canvas *canvas, const struct stroke *stroke) {
-    const struct state_flight *sent = &stroke->arrow->sent;
+    const struct state_message *sent = &stroke->arrow->sent;
     const int row = row_at(canvas, sent->sent_us);
     /* The label starts 2 columns from the sender's lane, so that a piece of line shows.  The
      * letter needs lanes 5 apart to stay clear of the arrowhead. */
-    if (sent->word[0] == '\0') {
+    if (sent->type[0] == '\0') {
         if (sent->message != MESSAGE_ACKNOWLEDGEMENT && canvas->spacing >= 5)
             put(canvas, row, stroke->from + 2 * stroke->step, (uint32_t)node_letter(sent->origin),
-                stroke->look.style);
+                stroke->appearance.style);
         return;
     }
 
-    const char *word = text_temp("%s", sent->word);
-    const int cols = text_columns(word), col = stroke->from + (stroke->step > 0 ? 2 : -1 - cols);
+    const char *label = text_temp("%s", sent->type);
+    const int cols = text_columns(label), col = stroke->from + (stroke->step > 0 ? 2 : -1 - cols);
     /* Packets share rows, so look for a letter or digit in the label's cells and one beyond each
      * end. */
     for (int i = -1; i <= cols && canvas->d->view->header.subject->sends_packets; i++) {
@@ -417,12 +418,12 @@ static void draw_label(const struct canvas *canvas, const struct stroke *stroke)
 
     /* The 4 columns are the sender's lane, a piece of line on each side, and the arrowhead. */
     if (cols <= canvas->spacing - 4)
-        cells_text(canvas->cells, canvas->rect, row, col, stroke->look.style, word);
+        cells_text(canvas->cells, canvas->rect, row, col, stroke->appearance.style, label);
 }
 
 /* Draws a message as a clickable line with head and label, doubled if it is the `picked` one.
  * Packets get their labels later, in draw_arrows(). */
-static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, bool picked) {
+static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, bool is_selected) {
     const struct view *view = canvas->d->view;
     /* A message has no line if one of its ends has no lane, or if both are the same. */
     if (arrow->sent.from >= view->nodes || arrow->sent.to >= view->nodes)
@@ -431,12 +432,12 @@ static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, b
     struct stroke stroke = stroke_of(canvas, arrow);
     if (stroke.from == stroke.to)
         return;
-    if (picked)
-        stroke.look.style = STYLE_SELECTED;
-    if (picked && stroke.look.line != U'·')
-        stroke.look.line = U'═';
+    if (is_selected)
+        stroke.appearance.style = STYLE_SELECTED;
+    if (is_selected && stroke.appearance.line != U'·')
+        stroke.appearance.line = U'═';
 
-    cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+    cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
     const int first = row_at(canvas, arrow->sent.sent_us), last = row_at(canvas, stroke.until_us);
     for (int row = first > 0 ? first : 0; row <= last && row < canvas->rect.rows; row++)
         draw_line_row(canvas, &stroke, row);
@@ -447,8 +448,8 @@ static void draw_arrow(const struct canvas *canvas, const struct arrow *arrow, b
 
 /* Draws all messages, the more important kinds later and so on top.  `picked` comes last, and
  * may be NULL. */
-static void draw_arrows(const struct canvas *canvas, const struct arrow *picked) {
-    /* Every message has one of these kinds, also a program's, whose real type is its `word`. */
+static void draw_arrows(const struct canvas *canvas, const struct arrow *selected) {
+    /* Every message has one of these kinds, also a program's, whose real type is its `label`. */
     static const enum message_kind order[] = { MESSAGE_ACKNOWLEDGEMENT, MESSAGE_RESIGNATION,
                                                MESSAGE_PRE_VOTE, MESSAGE_HEARTBEAT };
     const struct arrow *const end = diagram.arrow + diagram.arrow_count;
@@ -460,8 +461,8 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
         }
     }
 
-    if (picked != NULL)
-        draw_arrow(canvas, picked, true);
+    if (selected != NULL)
+        draw_arrow(canvas, selected, true);
 
     /* Many packets share a row, so routine ones get their labels last. */
     for (int routine = 0; routine <= 1 && canvas->d->view->header.subject->sends_packets;
@@ -472,8 +473,8 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
 
             /* The head is drawn again, as later lines may have covered it. */
             const struct stroke stroke = stroke_of(canvas, arrow);
-            cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
-            if (arrow->fate != FATE_UNDER_WAY)
+            cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)arrow->sent.number);
+            if (arrow->outcome != ARROW_IN_FLIGHT)
                 draw_head(canvas, &stroke);
             draw_label(canvas, &stroke);
         }
@@ -485,23 +486,23 @@ static void draw_arrows(const struct canvas *canvas, const struct arrow *picked)
 static void draw_across(const struct canvas *canvas, const struct diagram_mark *mark) {
     const int row = row_at(canvas, mark->t_us), end = lane_col(canvas, canvas->d->view->nodes);
     const struct event event = dashboard_event(canvas->d, mark->number);
-    const bool bad = event.kind != EVENT_COMMAND;
-    const enum style style = bad ? STYLE_BAD : STYLE_CUT;
+    const bool is_failure = event.kind != EVENT_COMMAND;
+    const enum style style = is_failure ? STYLE_BAD : STYLE_CUT;
     struct text text = text_local(TEXT_BYTES);
     if (event.kind != EVENT_VIOLATION)
         event_describe(&event, &canvas->d->view->header.elect, &text);
     else
         text_addf(&text, "%s: %s", event.expected ? "expected violation" : "VIOLATION",
-                  property_info(event.property)->breach);
+                  property_info(event.property)->violation_label);
 
     /* The line passes behind the lanes and behind all that is drawn already. */
     for (int col = GUTTER - 1; col <= end; col++) {
         if (!is_lane(canvas, col) && cells_at(canvas->cells, canvas->rect, row, col) == ' ')
-            put(canvas, row, col, bad ? U'═' : U'╌', style);
+            put(canvas, row, col, is_failure ? U'═' : U'╌', style);
     }
 
-    draw_text_cut(canvas->cells, canvas->rect, row, GUTTER + 1, end - GUTTER - 1, style,
-                  text_temp(" %s ", text.data));
+    draw_text_truncated(canvas->cells, canvas->rect, row, GUTTER + 1, end - GUTTER - 1, style,
+                        text_temp(" %s ", text.data));
 }
 
 /* Draws the marks in passes, so that what matters more covers the rest: the words beside the
@@ -510,7 +511,7 @@ static void draw_marks(const struct canvas *canvas) {
     for (int pass = -1; pass <= GLYPH_WEIGHT_MAX; pass++) {
         for (int i = 0; i < diagram.mark_count; i++) {
             const struct diagram_mark *mark = &diagram.mark[i];
-            cells_begin(canvas->cells, CLICK_EVENT, (uint32_t)mark->number);
+            cells_begin_clickable(canvas->cells, CLICK_EVENT, (uint32_t)mark->number);
             /* A mark without a node concerns the whole ring. */
             if (mark->node == NODE_NONE) {
                 if (pass == 0)
@@ -519,11 +520,12 @@ static void draw_marks(const struct canvas *canvas) {
             }
 
             const struct glyph glyph = mark->glyph;
-            const int row = row_at(canvas, mark->t_us), lane = canvas->d->view->place[mark->node];
+            const int row = row_at(canvas, mark->t_us),
+                      lane = canvas->d->view->ring_position[mark->node];
             /* A word begins right beside its lane, and must leave a blank before the next. */
-            if (pass < 0 && glyph.word != NULL && text_columns(glyph.word) <= canvas->spacing - 2)
+            if (pass < 0 && glyph.label != NULL && text_columns(glyph.label) <= canvas->spacing - 2)
                 cells_text(canvas->cells, canvas->rect, row, lane_col(canvas, lane) + 1,
-                           glyph.style, glyph.word);
+                           glyph.style, glyph.label);
             if (pass <= 0 || pass != glyph.weight)
                 continue;
 
@@ -539,7 +541,7 @@ static void draw_marks(const struct canvas *canvas) {
 
 /* Draws the legend for this kind of run, which comes from the help, and a hint on how to pick. */
 static void draw_legend(const struct canvas *canvas) {
-    const bool routine = state.acks && canvas->d->view->header.subject->sends_packets;
+    const bool routine = state.shows_acks && canvas->d->view->header.subject->sends_packets;
     const char *at =
         help_section(canvas->d, routine ? "space-time with routine packets" : "space-time");
     struct pen pen = { canvas->cells, draw_narrowed(canvas->detail, canvas->detail.cols - 2), 0,
@@ -557,25 +559,25 @@ static void draw_legend(const struct canvas *canvas) {
  * AB" and "event 97 at 1.23 s, arrived after 40ms".  `arrow` is its message, or NULL. */
 static void draw_event(const struct canvas *canvas, const struct event *event,
                        const struct arrow *arrow) {
-    struct text what = text_local(TEXT_BYTES), when = text_local(TEXT_BYTES);
-    event_describe(event, &canvas->d->view->header.elect, &what);
+    struct text description = text_local(TEXT_BYTES), timing = text_local(TEXT_BYTES);
+    event_describe(event, &canvas->d->view->header.elect, &description);
     if (event->kind == EVENT_SEND && event->body[0] != '\0')
-        text_addf(&what, ": %s", event->body);
-    text_addf(&when, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
+        text_addf(&description, ": %s", event->body);
+    text_addf(&timing, "event %" PRIu64 " at %s", event->seq, short_time(event->t_us).data);
     /* Only the quorum `active`, which strikes off dead nodes, has versions of its membership. */
     if (event->membership_version > 0)
-        text_addf(&when, ", membership version %u", event->membership_version);
+        text_addf(&timing, ", membership version %u", event->membership_version);
 
     /* A message that was discarded has arrived too. */
-    if (event->kind == EVENT_SEND && arrow != NULL && arrow->fate != FATE_UNDER_WAY) {
-        text_addf(&when, ", %s after %s", arrow->fate == FATE_LOST ? "lost" : "arrived",
+    if (event->kind == EVENT_SEND && arrow != NULL && arrow->outcome != ARROW_IN_FLIGHT) {
+        text_addf(&timing, ", %s after %s", arrow->outcome == ARROW_LOST ? "lost" : "arrived",
                   short_duration(arrow->end_us - event->t_us).data);
-        if (arrow->fate != FATE_ARRIVED)
-            text_addf(&when, ": %s", drop_table[arrow->reason].words);
+        if (arrow->outcome != ARROW_ARRIVED)
+            text_addf(&timing, ": %s", drop_table[arrow->reason].description);
     }
 
-    const int row = draw_lines(canvas->cells, canvas->detail, 0, STYLE_TITLE, what.data);
-    draw_lines(canvas->cells, canvas->detail, row, STYLE_PLAIN, when.data);
+    const int row = draw_lines(canvas->cells, canvas->detail, 0, STYLE_TITLE, description.data);
+    draw_lines(canvas->cells, canvas->detail, row, STYLE_PLAIN, timing.data);
 }
 
 /* ---- the page -------------------------------------------------------------------------------- */
@@ -591,28 +593,29 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
     diagram.row_us = canvas.row_us;
     diagram.now_us = d->now_us;
     diagram.rows = canvas.rect.rows;
-    diagram.acks = state.acks;
+    diagram.shows_acks = state.shows_acks;
     diagram_fill(&diagram, &d->playhead->history, dashboard_shown_events(d), d->page_cursor);
 
-    const struct event event = state.picked ? dashboard_event(d, state.pick) : (struct event){ 0 };
-    const struct arrow *message = state.picked ? diagram_arrow(&diagram, &event) : NULL;
+    const struct event event =
+        state.has_selection ? dashboard_event(d, state.pick) : (struct event){ 0 };
+    const struct arrow *message = state.has_selection ? diagram_arrow(&diagram, &event) : NULL;
 
     text_addf(&heading, "%s a row", short_duration(canvas.row_us).data);
-    if (state.acks)
+    if (state.shows_acks)
         text_add(&heading, sends_packets ? ", routine" : ", hop-acks");
-    if (diagram.crowded)
+    if (diagram.is_truncated)
         text_add(&heading, ", not all shown");
-    if (state.held)
+    if (state.is_pinned)
         text_add(&heading, ", scrolled: End follows the run");
-    else if (canvas.stays && (d->view->story.over || sends_packets))
+    else if (canvas.is_at_last_election && (d->view->incident.is_over || sends_packets))
         text_addf(&heading, ", the last %s: End follows",
                   subject_phrase(d->view->header.subject, PHRASE_ELECTION));
-    else if (canvas.stays)
+    else if (canvas.is_at_last_election)
         text_add(&heading, ", nothing since: End follows");
-    else if (d->playhead->past)
+    else if (d->playhead->is_past)
         text_add(&heading, ", up to the moment shown");
 
-    draw_frame(cells, layout->body, layout->boxed ? FRAME_BOX : FRAME_TOP_LINE, STYLE_FRAME,
+    draw_frame(cells, layout->body, layout->is_boxed ? FRAME_BOX : FRAME_TOP_LINE, STYLE_FRAME,
                "space-time", heading.data);
     if (canvas.rect.rows == 0)
         return;
@@ -622,16 +625,17 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
         draw_lane(&canvas, lane);
     draw_arrows(&canvas, message);
     draw_marks(&canvas);
-    cells_end(cells);
+    cells_end_clickable(cells);
 
-    if (!state.picked) {
+    if (!state.has_selection) {
         draw_legend(&canvas);
         return;
     }
 
     /* Mark the event's row on the selected lane, and in the gutter. */
     const int row = row_at(&canvas, event.t_us);
-    cells_mark(cells, canvas.rect, row, lane_col(&canvas, d->view->place[d->selected]), 1, true);
+    cells_set_reverse(cells, canvas.rect, row,
+                      lane_col(&canvas, d->view->ring_position[d->selected]), 1, true);
     put(&canvas, row, GUTTER - 2, U'▸', STYLE_KEY);
     draw_event(&canvas, &event, message);
 }
@@ -641,16 +645,16 @@ static void draw(struct dashboard *d, const struct layout *layout, struct cells 
 /* Lets the window start at the last election each time the page opens. */
 static bool open_diagram(struct dashboard *d) {
     (void)d;
-    state.newest = false;
+    state.follows_newest = false;
     return true;
 }
 
 /* Holds the window at top_us, but no later than where the moment shown is in the last row.  With
  * `may_follow`, reaching that limit makes it follow again. */
-static void hold(const struct canvas *canvas, int64_t top_us, bool may_follow) {
+static void pin_window(const struct canvas *canvas, int64_t top_us, bool may_follow) {
     const int64_t last_us = canvas->d->now_us - (canvas->rect.rows - 1) * canvas->row_us;
-    state.newest = true;
-    state.held = !may_follow || top_us < last_us;
+    state.follows_newest = true;
+    state.is_pinned = !may_follow || top_us < last_us;
     state.top_us = time_min(top_us, last_us);
 }
 
@@ -658,25 +662,26 @@ static void hold(const struct canvas *canvas, int64_t top_us, bool may_follow) {
 static void scroll(struct dashboard *d) {
     const struct canvas canvas = lay_out(d);
     /* Only scrolling down may follow again. */
-    hold(&canvas, d->key == CODE_HOME ? 0 : canvas.top_us + key_lines(d) * canvas.row_us,
-         key_lines(d) > 0);
+    pin_window(&canvas, d->key == CODE_HOME ? 0 : canvas.top_us + key_lines(d) * canvas.row_us,
+               key_lines(d) > 0);
 }
 
 /* Makes the window follow the moment shown, and drops the picked event. */
 static void follow(struct dashboard *d) {
     (void)d;
-    state.held = false;
-    state.picked = false;
-    state.newest = true;
+    state.is_pinned = false;
+    state.has_selection = false;
+    state.follows_newest = true;
 }
 
 /* Shows or hides the acknowledgements of hops, or routine packets. */
 static void toggle_acks(struct dashboard *d) {
     /* Programs that speak the node protocol have neither. */
     if (!d->view->header.subject->speaks_node_protocol)
-        state.acks = !state.acks;
+        state.shows_acks = !state.shows_acks;
     else
-        answer_refuse(d, "programs have no hop acknowledgements; all their messages are shown");
+        status_message_error(d,
+                             "programs have no hop acknowledgements; all their messages are shown");
 }
 
 /* Zooms out (key X) or in by one scale.  A held window is centred again on the picked event, or
@@ -684,21 +689,21 @@ static void toggle_acks(struct dashboard *d) {
 static void zoom(struct dashboard *d) {
     struct canvas canvas = lay_out(d);
     /* Keep scale - zoom a valid index of scales_us. */
-    const int wanted =
+    const int new_zoom =
         clamp(state.zoom + (d->key == 'X' ? -1 : 1), canvas.scale - SCALES + 1, canvas.scale);
     int64_t middle_us = canvas.top_us + canvas.rect.rows * canvas.row_us / 2;
-    if (wanted == state.zoom) {
-        answer_refuse(d, d->key == 'X' ? "the diagram cannot zoom out further"
-                                       : "the diagram cannot zoom in further");
+    if (new_zoom == state.zoom) {
+        status_message_error(d, d->key == 'X' ? "the diagram cannot zoom out further"
+                                              : "the diagram cannot zoom in further");
         return;
     }
 
-    state.zoom = wanted;
-    if (state.picked)
+    state.zoom = new_zoom;
+    if (state.has_selection)
         middle_us = dashboard_event(d, state.pick).t_us;
     canvas = lay_out(d);
-    if (state.held)
-        hold(&canvas, middle_us - canvas.rect.rows * canvas.row_us / 2, false);
+    if (state.is_pinned)
+        pin_window(&canvas, middle_us - canvas.rect.rows * canvas.row_us / 2, false);
 }
 
 /* Picks event `number` and holds the window, which moves only to keep the event two rows from
@@ -707,8 +712,8 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
     const int64_t t_us = dashboard_event(d, number).t_us;
     const struct canvas canvas = lay_out(d);
     state.top_us = canvas.top_us;
-    state.picked = true;
-    state.held = true;
+    state.has_selection = true;
+    state.is_pinned = true;
     state.pick = number;
     /* A window of 6 rows or fewer has no space for that margin. */
     const int64_t span_us = canvas.rect.rows * canvas.row_us,
@@ -725,70 +730,70 @@ static void pick(struct dashboard *d, size_t number, bool clicked) {
 
 /* Picks the next (Down) or previous event on the selected node's lane.  The search starts from
  * the picked event, or else from the edge of the window. */
-static void pick_next(struct dashboard *d) {
+static void select_next_event(struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     const struct canvas canvas = lay_out(d);
     const bool forward = d->key == CODE_DOWN;
     const size_t end = dashboard_shown_events(d);
-    /* history_until() counts the events up to a time: here those above the window, or going back,
-     * up to its end.  diagram_step() does not look at event `at` itself, hence the step back when
-     * going forward. */
-    size_t at = history_until(history,
-                              canvas.top_us - 1 + (forward ? 0 : canvas.rect.rows * canvas.row_us));
+    /* history_count_until() counts the events up to a time: here those above the window, or going
+     * back, up to its end.  diagram_step() does not look at event `at` itself, hence the step back
+     * when going forward. */
+    size_t at = history_count_until(history, canvas.top_us - 1 +
+                                                 (forward ? 0 : canvas.rect.rows * canvas.row_us));
     if (forward && at > history->first)
         at--;
     if (at > end)
         at = end;
     /* A picked event after the moment shown is not on the screen, and is no place to start. */
-    if (state.picked && state.pick < end)
+    if (state.has_selection && state.pick < end)
         at = state.pick;
-    if (diagram_step(history, end, d->selected, state.acks, forward, &at))
+    if (diagram_step(history, end, d->selected, state.shows_acks, forward, &at))
         pick(d, at, false);
     else if (forward)
-        answer_refuse(d, "nothing later on this node's lane; End follows");
+        status_message_error(d, "nothing later on this node's lane; End follows");
     else
-        answer_none_earlier(d, "nothing earlier on this node's lane");
+        status_message_no_earlier(d, "nothing earlier on this node's lane");
 }
 
 /* Picks the event that was clicked and selects its node, for a message the sender.  Returns
  * false if the click was on something else. */
-static bool click(struct dashboard *d, struct click what) {
-    if (what.on != CLICK_EVENT || !history_has(&d->playhead->history, what.number))
+static bool click(struct dashboard *d, struct click clicked) {
+    if (clicked.target != CLICK_EVENT || !history_has(&d->playhead->history, clicked.number))
         return false;
 
-    const struct event event = dashboard_event(d, what.number);
+    const struct event event = dashboard_event(d, clicked.number);
     const uint8_t node = event.kind == EVENT_SEND ? event.from : event.node;
     if (node < d->view->nodes)
         d->selected = node;
-    pick(d, what.number, true);
+    pick(d, clicked.number, true);
     return true;
 }
 
 /* Is an event picked?  lay_out() first drops one that is no longer valid. */
-static bool is_picked(const struct dashboard *d) {
+static bool has_selected_event(const struct dashboard *d) {
     lay_out(d);
-    return state.picked;
+    return state.has_selection;
 }
 
 /* Shows the main page at the time of the picked event; if none is picked, it continues the
  * lesson. */
-static void go_there(struct dashboard *d) {
-    if (!is_picked(d)) {
+static void seek_to_event(struct dashboard *d) {
+    if (!has_selected_event(d)) {
         course_continue(d);
         return;
     }
     page_open(d, &main_page);
-    past_go_to(d, dashboard_event(d, state.pick).t_us);
+    playback_seek(d, dashboard_event(d, state.pick).t_us);
 }
 
 static const struct key keys[] = {
-    { "Up Down", pick_next, "pick",
+    { "Up Down", select_next_event, "pick",
       .help = "the event before or after, on the selected node's line" },
-    { "Enter", go_there, "go there", "look at the cluster as it was at the picked event",
-      .useful = is_picked },
-    { "Z X", zoom, "zoom", "zoom in or out", .also = "x" },
+    { "Enter", seek_to_event, "go there", "look at the cluster as it was at the picked event",
+      .is_useful = has_selected_event },
+    { "Z X", zoom, "zoom", "zoom in or out", .aliases = "x" },
     { "PgUp PgDn", scroll, "scroll", "earlier, later; Home: the beginning of the run",
-      .also = "WheelUp WheelDown Home" },
+      .aliases = "WheelUp WheelDown Home" },
     { "End", follow, "follow", .help = "clear the selection, and follow new events" },
     { "a", toggle_acks, "acks", "show or hide the acknowledgements of hops, or routine packets",
       .when = IF_BUILTIN },

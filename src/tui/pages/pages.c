@@ -11,4 +11,4 @@ static const struct page *const list[] = {
         NULL,
 };
 
-const struct page_set pages_of_ring = { list, key_bindings_full, key_bindings_global };
+const struct page_set dashboard_pages = { list, key_bindings_full, key_bindings_global };

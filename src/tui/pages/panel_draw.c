@@ -42,7 +42,7 @@ enum {
 
 /* Draws a quote.  draw_lines() leaves margins, which `rect` has already.  The quotation marks may
  * use them if that saves a row.  Returns the number of rows. */
-static int put_quote(struct cells *cells, const struct panel_line *line, struct rect rect) {
+static int draw_quote(struct cells *cells, const struct panel_line *line, struct rect rect) {
     const int columns = text_columns(line->text);
     const int margin = columns <= rect.cols && columns + 2 > rect.cols ? 2 : 1;
     const struct rect wider = { rect.row, rect.col - margin, rect.rows, rect.cols + 2 * margin };
@@ -51,14 +51,14 @@ static int put_quote(struct cells *cells, const struct panel_line *line, struct 
 
 /* Draws the line with this index, if there is one, at the top of `rect`.  Returns the number of
  * rows that it takes. */
-static int put_line(const struct panel *panel, int index, struct rect rect) {
+static int draw_line(const struct panel *panel, int index, struct rect rect) {
     if (index >= panel->count)
         return 0;
 
     struct cells *cells = panel->scene->cells;
     const struct panel_line *line = &panel->line[index];
     if (line->is_quote)
-        return put_quote(cells, line, rect);
+        return draw_quote(cells, line, rect);
 
     /* A bar has one blank on each side.  A narrow panel has no bar; on a display that cannot be
      * made wider, it has no value instead. */
@@ -72,7 +72,7 @@ static int put_line(const struct panel *panel, int index, struct rect rect) {
         bar_cols = 0;
     }
 
-    draw_text_cut(cells, rect, 0, 0, rect.cols, line->style, line->text);
+    draw_text_truncated(cells, rect, 0, 0, rect.cols, line->style, line->text);
     draw_bar(cells, rect, 0, bar_col, bar_cols, line->bar_style, line->bar_part, line->bar_whole);
     if (bar_col + text_columns(value) <= rect.cols)
         draw_text_right(cells, rect, 0, rect.cols, line->value_style, value);
@@ -82,12 +82,13 @@ static int put_line(const struct panel *panel, int index, struct rect rect) {
 /* Returns the line to show if there is space for only one: that with term and heartbeat.  But
  * lessons are about leases and votes, which a node that is down does not have, and a program's
  * trouble must not be missed. */
-static int only_line(const struct panel *panel) {
-    const bool has_trouble =
+static int single_line_index(const struct panel *panel) {
+    const bool has_problem =
         panel->report->error[0] != '\0' ||
-        (panel->scene->programs && node_faults_any(panel->scene->state, panel->node));
-    const bool is_taught = dashboard_shows_lesson(panel->scene->d) && panel->status != STATUS_DOWN;
-    return has_trouble || is_taught ? panel->detail : 0;
+        (panel->scene->runs_programs && node_faults_any(panel->scene->state, panel->node));
+    const bool is_in_lesson =
+        dashboard_shows_lesson(panel->scene->d) && panel->status != STATUS_DOWN;
+    return has_problem || is_in_lesson ? panel->detail : 0;
 }
 
 /* ---- the frame ---- */
@@ -95,23 +96,26 @@ static int only_line(const struct panel *panel) {
 /* Draws the heading on the top edge of `outer`: "▸1 A ★ leader ", or "▸1 A n0 ★ leader " if
  * programs have names of their own.  `frame` is the style of the blanks between the words.
  * `is_wide` says that the longest role fits.  Returns the column after the heading. */
-static int put_head(const struct panel *panel, struct rect outer, enum style frame, bool is_wide) {
+static int draw_heading(const struct panel *panel, struct rect outer, enum style frame,
+                        bool is_wide) {
     const struct scene *scene = panel->scene;
     struct cells *cells = scene->cells;
-    const struct look look = subject_node_look(scene->state, panel->node, scene->now_us).look;
-    const enum style style = look.style;
-    const bool selected = scene->d->selected == scene->in_first[panel->node];
-    const char *role = status_word(panel->status);
+    const struct appearance appearance =
+        subject_node_appearance(scene->state, panel->node, scene->now_us).appearance;
+    const enum style style = appearance.style;
+    const bool selected = scene->d->selected == scene->main_node[panel->node];
+    const char *role = status_short_name(panel->status);
     /* A running program is shown with its own word for its role, and as a follower until it has
      * reported one. */
     if (panel->role != NULL)
         role = panel->role;
-    else if (panel->status == STATUS_LAPSED)
+    else if (panel->status == STATUS_LEASE_EXPIRED)
         role = "no lease";
     else if (panel->status == STATUS_PAUSED)
         role = "paused";
-    else if (scene->programs && panel->runs)
-        role = panel->report->role[0] != '\0' ? panel->report->role : status_word(STATUS_FOLLOWER);
+    else if (scene->runs_programs && panel->is_running)
+        role = panel->report->role[0] != '\0' ? panel->report->role
+                                              : status_short_name(STATUS_FOLLOWER);
     else if (panel->status == STATUS_CANDIDATE)
         role = "candidate";
     else if (panel->status == STATUS_PRE_CANDIDATE)
@@ -119,21 +123,21 @@ static int put_head(const struct panel *panel, struct rect outer, enum style fra
 
     struct short_text name = { "" };
     if (scene->view->header.programs.names[0] != '\0')
-        name = header_name(&scene->view->header, panel->node);
+        name = header_node_name(&scene->view->header, panel->node);
 
     /* A node of another kind has that in the same place, unless its role says the same. */
     const enum kind kind = kinds_of_node(&scene->state->voters.kinds, panel->node);
-    if (kind != KIND_MEMBER && !text_equal(role, kind_words[kind]) &&
-        (int)(strlen(kind_words[kind]) + 1 + strlen(role)) + HEAD_FRAME_COLS <= outer.cols)
-        name = short_format("%s", kind_words[kind]);
+    if (kind != KIND_MEMBER && !text_equal(role, kind_names[kind]) &&
+        (int)(strlen(kind_names[kind]) + 1 + strlen(role)) + HEAD_FRAME_COLS <= outer.cols)
+        name = short_format("%s", kind_names[kind]);
 
     /* A node that only the second cluster has cannot be selected. */
-    const uint8_t partner = scene->in_first[panel->node];
+    const uint8_t partner = scene->main_node[panel->node];
     const char *digit =
         partner < scene->d->view->nodes ? text_temp("%c", key_of_node(partner)) : " ";
     /* A long role takes the place of its glyph. */
-    const char *glyph = text_columns(role) + HEAD_FRAME_COLS <= outer.cols ? look.glyph : "";
-    const char *const words[] = { digit, node_name(panel->node), name.data, glyph, role };
+    const char *glyph = text_columns(role) + HEAD_FRAME_COLS <= outer.cols ? appearance.glyph : "";
+    const char *const parts[] = { digit, node_name(panel->node), name.data, glyph, role };
     const enum style styles[] = { STYLE_KEY, selected ? STYLE_SELECTED : style, STYLE_DIM, style,
                                   style };
     /* Column 0 is the frame's corner, 1 the cursor's arrow, 2 the digit and 4 the letter. */
@@ -141,22 +145,23 @@ static int put_head(const struct panel *panel, struct rect outer, enum style fra
     outer.cols--; /* keep the right corner */
 
     int col = 2;
-    for (size_t i = 0; i < COUNT_OF(words); i++) {
-        if (words[i][0] == '\0')
+    for (size_t i = 0; i < COUNT_OF(parts); i++) {
+        if (parts[i][0] == '\0')
             continue;
-        col += cells_text(cells, outer, 0, col, styles[i], words[i]);
+        col += cells_text(cells, outer, 0, col, styles[i], parts[i]);
         cells_put(cells, outer, 0, col++, ' ', frame);
     }
 
     if (selected)
-        cells_mark(cells, outer, 0, 4, 1, true);
+        cells_set_reverse(cells, outer, 0, 4, 1, true);
 
     return col;
 }
 
 /* Returns the nodes of a side that can vote: they are awake, and have joined the membership. */
 static struct node_set voters_of(const struct scene *self, int side) {
-    return set_and(set_and(self->side[side], state_awake(self->state)), state_voters(self->state));
+    return set_intersect(set_intersect(self->side[side], state_running(self->state)),
+                         state_voters(self->state));
 }
 
 /* Formats the label of a side: its voters, and how many of all they are.  `length` is 2 for
@@ -165,7 +170,9 @@ static struct short_text side_label(const struct scene *self, int side, int leng
     const struct node_set voters = voters_of(self, side);
     const bool all_vote = set_count(state_voters(self->state)) == self->state->elect.nodes;
     const char *unit =
-        (self->programs && all_vote) || (!self->programs && self->need == 0) ? "nodes " : "votes ";
+        (self->runs_programs && all_vote) || (!self->runs_programs && self->votes_needed == 0)
+            ? "nodes "
+            : "votes ";
     return short_format(length == 0 ? " %s %u/%u %s" : " %s · %u of %u %s",
                         short_letters(voters).data, set_count(voters),
                         set_count(state_voters(self->state)), length == 2 ? unit : "");
@@ -174,8 +181,8 @@ static struct short_text side_label(const struct scene *self, int side, int leng
 /* Draws on the panel's bottom edge, at least 2 columns from each end, the side that the node is on,
  * or the group that the partition dialog would put it into, or the panel's warning.  It tries to
  * leave `spare_cols` free. Returns the label's width, or 0 if there is none. */
-static int put_side(const struct panel *panel, struct rect outer, int side, enum style frame,
-                    int spare_cols) {
+static int draw_side_label(const struct panel *panel, struct rect outer, int side, enum style frame,
+                           int spare_cols) {
     const struct scene *scene = panel->scene;
     if (page_on_top(scene->d) == &partition_page) {
         const char *group = text_temp(" group %s? ", short_letters(scene->side[side]).data);
@@ -189,14 +196,14 @@ static int put_side(const struct panel *panel, struct rect outer, int side, enum
         return text_columns(warning);
     }
 
-    if (scene->tui->hides_election || scene->sides == 1 ||
+    if (scene->tui->hides_election || scene->side_count == 1 ||
         !set_has(voters_of(scene, side), panel->node))
         return 0;
 
     /* All panels get the same length. */
     const int cols = outer.cols - 4 - spare_cols;
     int length = 2;
-    for (int i = 0; i < scene->sides; i++) {
+    for (int i = 0; i < scene->side_count; i++) {
         while (length > 0 && text_columns(side_label(scene, i, length).data) > cols)
             length--;
     }
@@ -208,31 +215,32 @@ static int put_side(const struct panel *panel, struct rect outer, int side, enum
 
 /* Draws the term on the top edge, to the right of the heading, which ends before head_col.  A
  * narrow panel has "t2" for "term 2". */
-static void put_term_on_edge(const struct panel *panel, struct rect outer, int head_col) {
-    if (panel->scene->programs && panel->state->term == TERM_NONE)
+static void draw_term_on_edge(const struct panel *panel, struct rect outer, int head_col) {
+    if (panel->scene->runs_programs && panel->state->term == TERM_NONE)
         return;
 
     /* The heading ends with a blank, which the term's first blank may cover. */
     const int cols = outer.cols - head_col;
-    const char *term = text_temp(" term %s ", words_term(panel->state->term).data);
+    const char *term = text_temp(" term %s ", compact_term(panel->state->term).data);
     if (text_columns(term) > cols)
-        term = text_temp(" t%s ", words_term(panel->state->term).data);
+        term = text_temp(" t%s ", compact_term(panel->state->term).data);
     if (text_columns(term) <= cols)
         draw_text_right(panel->scene->cells, outer, 0, outer.cols - 1, STYLE_PLAIN, term);
 }
 
 /* Draws the age of the last heartbeat at the left of the bottom edge, if it fits beside the label
  * of the side, which has side_cols columns. */
-static void put_heartbeat_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
+static void draw_heartbeat_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
     const struct scene *scene = panel->scene;
     if (scene->view->header.subject->sends_packets)
         return;
 
-    const char *heartbeat = text_temp(scene->programs ? " %s ? " : " no %s ", panel_heart(panel));
+    const char *heartbeat =
+        text_temp(scene->runs_programs ? " %s ? " : " no %s ", panel_heart(panel));
     enum style style = STYLE_DIM;
     if (panel->state->heartbeat_us != TIME_PAST) {
         const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
-        heartbeat = text_temp(" %s %s ", panel_heart(panel), figure_time(age_us).data);
+        heartbeat = text_temp(" %s %s ", panel_heart(panel), panel_format_time(age_us).data);
         style = panel_heartbeat_style(panel, age_us);
     }
 
@@ -242,16 +250,16 @@ static void put_heartbeat_on_edge(const struct panel *panel, struct rect outer, 
 
 /* Draws how far the node's wall clock is off, at the left of the bottom edge.  The label of the
  * side has side_cols columns there.  Returns false if the clock is true. */
-static bool put_clock_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
+static bool draw_clock_on_edge(const struct panel *panel, struct rect outer, int side_cols) {
     const int64_t offset_us = panel->scene->state->clock_offset_us[panel->node];
     if (offset_us == 0)
         return false;
 
-    const char *words = text_temp(" clock %s ", short_offset(offset_us).data);
-    if (text_columns(words) + side_cols > outer.cols - 3)
-        words += strlen(" clock");
-    if (text_columns(words) + side_cols <= outer.cols - 3)
-        cells_text(panel->scene->cells, outer, outer.rows - 1, 1, STYLE_WARN, words);
+    const char *label = text_temp(" clock %s ", short_offset(offset_us).data);
+    if (text_columns(label) + side_cols > outer.cols - 3)
+        label += strlen(" clock");
+    if (text_columns(label) + side_cols <= outer.cols - 3)
+        cells_text(panel->scene->cells, outer, outer.rows - 1, 1, STYLE_WARN, label);
     return true;
 }
 
@@ -268,16 +276,16 @@ static enum style frame_style(const struct panel *panel, int side) {
         return STYLE_BAD;
     if (panel->status == STATUS_DOWN)
         return STYLE_DOWN;
-    if (subject_node_look(scene->state, panel->node, scene->now_us).is_leaderless)
+    if (subject_node_appearance(scene->state, panel->node, scene->now_us).is_leaderless)
         return STYLE_WARN;
-    if (scene->sides > 1)
+    if (scene->side_count > 1)
         return (enum style)(STYLE_SIDE_1 + side % 4); /* there are four colours */
 
-    return scene->d->selected == scene->in_first[panel->node] ? STYLE_SELECTED : STYLE_LINK;
+    return scene->d->selected == scene->main_node[panel->node] ? STYLE_SELECTED : STYLE_LINK;
 }
 
 void panel_draw(const struct scene *self, uint8_t node) {
-    const struct rect outer = scene_rect(self, self->stage.panel[scene_place(self, node)]);
+    const struct rect outer = scene_rect(self, self->layout.panel[scene_place(self, node)]);
     /* Inside the frame, with one more blank on the left and on the right. */
     struct rect inner = { outer.row + 1, outer.col + 2, outer.rows - 2, outer.cols - 4 };
     const struct panel panel = panel_of(self, node, inner.cols);
@@ -288,7 +296,7 @@ void panel_draw(const struct scene *self, uint8_t node) {
         side++;
 
     const enum style frame = frame_style(&panel, side);
-    cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
+    cells_begin_clickable(self->cells, CLICK_NODE, self->main_node[node]);
     draw_erase(self->cells, outer);
     draw_frame(self->cells, outer, FRAME_BOX, frame, "", "");
 
@@ -297,27 +305,27 @@ void panel_draw(const struct scene *self, uint8_t node) {
         cells_put(self->cells, outer, outer.rows - 1, col, U'╌', frame);
     }
 
-    const int first_line = inner.rows > 1 ? 0 : only_line(&panel);
+    const int first_line = inner.rows > 1 ? 0 : single_line_index(&panel);
     const bool uses_edges = first_line > 0 && panel.state->started;
 
     const int head_col =
-        put_head(&panel, outer, frame, outer.cols >= LONG_HEAD_COLS && !uses_edges);
+        draw_heading(&panel, outer, frame, outer.cols >= LONG_HEAD_COLS && !uses_edges);
     const int side_cols =
-        put_side(&panel, outer, side, frame, uses_edges ? EDGE_HEARTBEAT_COLS : 0);
+        draw_side_label(&panel, outer, side, frame, uses_edges ? EDGE_HEARTBEAT_COLS : 0);
     const bool shows_clock =
-        !self->tui->hides_election && put_clock_on_edge(&panel, outer, side_cols);
+        !self->tui->hides_election && draw_clock_on_edge(&panel, outer, side_cols);
     if (uses_edges)
-        put_term_on_edge(&panel, outer, head_col);
+        draw_term_on_edge(&panel, outer, head_col);
     if (uses_edges && !shows_clock)
-        put_heartbeat_on_edge(&panel, outer, side_cols);
+        draw_heartbeat_on_edge(&panel, outer, side_cols);
 
     for (int index = first_line; index < panel.count && inner.rows > 0; index++) {
-        const int rows = put_line(&panel, index, inner);
+        const int rows = draw_line(&panel, index, inner);
         inner.row += rows;
         inner.rows -= rows;
     }
 
-    cells_end(self->cells);
+    cells_end_clickable(self->cells);
 }
 
 /* ---- a node in one row ---- */
@@ -325,7 +333,7 @@ void panel_draw(const struct scene *self, uint8_t node) {
 enum { HEAD_COLS = 17, GAP_COLS = 2 };
 
 /* Returns the first `cols` columns of *rest, and takes them and a gap away from it. */
-static struct rect take_cols(struct rect *rest, int cols, int gap) {
+static struct rect split_cols(struct rect *rest, int cols, int gap) {
     const struct rect taken = { rest->row, rest->col, rest->rows, cols };
     rest->col += cols + gap;
     rest->cols -= cols + gap;
@@ -333,33 +341,33 @@ static struct rect take_cols(struct rect *rest, int cols, int gap) {
 }
 
 /* Draws a line of the panel as it is worded for the width of `rect`. */
-static void put_fitted(const struct panel *panel, int index, struct rect rect) {
+static void draw_fitted_line(const struct panel *panel, int index, struct rect rect) {
     const struct panel fitted = panel_of(panel->scene, panel->node, rect.cols);
-    put_line(&fitted, index, rect);
+    draw_line(&fitted, index, rect);
 }
 
 /* Draws a warning, unless it is "", and takes its columns away from *rest. */
-static void put_warning(const struct panel *panel, const char *warning, struct rect *rest) {
+static void draw_warning(const struct panel *panel, const char *warning, struct rect *rest) {
     if (warning[0] != '\0')
-        take_cols(rest, cells_text(panel->scene->cells, *rest, 0, 0, STYLE_WARN, warning), 1);
+        split_cols(rest, cells_text(panel->scene->cells, *rest, 0, 0, STYLE_WARN, warning), 1);
 }
 
 /* Draws the node's bar, and the first line of its panel if there is space for that. */
-static void put_row_without_election(const struct panel *panel, struct rect rest) {
+static void draw_row_without_election(const struct panel *panel, struct rect rest) {
     enum { LINE_COLS = 22, HISTORY_COLS_MIN = 20 };
-    take_cols(&rest, 1, GAP_COLS); /* a subject's own words for roles may be longer */
+    split_cols(&rest, 1, GAP_COLS); /* a subject's own words for roles may be longer */
     if (!set_has(panel->scene->bars.nodes, panel->node)) {
-        put_fitted(panel, 0, rest);
+        draw_fitted_line(panel, 0, rest);
         return;
     }
 
     if (rest.cols >= LINE_COLS + 1 + HISTORY_COLS_MIN)
-        put_fitted(panel, 0, take_cols(&rest, LINE_COLS, 1));
+        draw_fitted_line(panel, 0, split_cols(&rest, LINE_COLS, 1));
     bars_draw_one(panel->scene, panel->node, rest);
 }
 
 /* Draws the node's term, and after that its bar or as many lines of its panel as fit. */
-static void put_row(const struct panel *panel, struct rect rest) {
+static void draw_row(const struct panel *panel, struct rect rest) {
     enum { TERM_COLS = 16, VOTE_COLS = 24, QUOTE_COLS = 25 };
     const struct scene *scene = panel->scene;
     const int64_t offset_us = scene->state->clock_offset_us[panel->node];
@@ -367,21 +375,22 @@ static void put_row(const struct panel *panel, struct rect rest) {
     /* Two lines are shown if as much again is left for the second. */
     const bool has_two = rest.cols >= TERM_COLS + GAP_COLS + TERM_COLS;
     if (has_two)
-        put_fitted(panel, 0, take_cols(&rest, TERM_COLS, GAP_COLS));
+        draw_fitted_line(panel, 0, split_cols(&rest, TERM_COLS, GAP_COLS));
     if (offset_us != 0)
-        put_warning(panel, text_temp("clock %s", short_offset(offset_us).data), &rest);
+        draw_warning(panel, text_temp("clock %s", short_offset(offset_us).data), &rest);
 
     if (set_has(scene->bars.nodes, panel->node)) {
-        put_warning(panel, node_faults_describe(scene->state, panel->node, 0).data, &rest);
+        draw_warning(panel, node_faults_describe(scene->state, panel->node, 0).data, &rest);
         bars_draw_one(scene, panel->node, rest);
         return;
     }
 
     /* The built-in election's vote leaves space for its quote; a program's line takes all. */
-    const int cols = !scene->programs && rest.cols > VOTE_COLS ? VOTE_COLS : rest.cols;
-    put_fitted(panel, has_two ? panel->detail : only_line(panel), take_cols(&rest, cols, GAP_COLS));
+    const int cols = !scene->runs_programs && rest.cols > VOTE_COLS ? VOTE_COLS : rest.cols;
+    draw_fitted_line(panel, has_two ? panel->detail : single_line_index(panel),
+                     split_cols(&rest, cols, GAP_COLS));
     if (rest.cols >= QUOTE_COLS)
-        put_fitted(panel, panel->detail + 1, rest);
+        draw_fitted_line(panel, panel->detail + 1, rest);
 }
 
 void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
@@ -390,11 +399,11 @@ void panel_draw_row(const struct scene *self, uint8_t node, struct rect rect) {
     const struct rect rest = { rect.row, rect.col + HEAD_COLS, 1, rect.cols - HEAD_COLS };
     const struct panel panel = panel_of(self, node, rest.cols);
 
-    cells_begin(self->cells, CLICK_NODE, self->in_first[node]);
-    put_head(&panel, head, STYLE_PLAIN, false);
+    cells_begin_clickable(self->cells, CLICK_NODE, self->main_node[node]);
+    draw_heading(&panel, head, STYLE_PLAIN, false);
     if (self->tui->hides_election)
-        put_row_without_election(&panel, rest);
+        draw_row_without_election(&panel, rest);
     else
-        put_row(&panel, rest);
-    cells_end(self->cells);
+        draw_row(&panel, rest);
+    cells_end_clickable(self->cells);
 }

@@ -10,22 +10,22 @@
 #include "core/trace/state.h"
 #include "tui/draw/cells.h"
 
-struct short_text figure_time(int64_t us) {
+struct short_text panel_format_time(int64_t us) {
     if (us >= US_PER_S)
-        return words_duration(us);
+        return compact_duration(us);
     return short_format("0.%d s", us > 0 ? (int)(us / (US_PER_S / 10)) : 0);
 }
 
-struct short_text figure_outage(int64_t us) {
-    return us < 1000 * US_PER_S ? short_seconds(time_max(us, 0)) : words_duration(us);
+struct short_text panel_format_outage(int64_t us) {
+    return us < 1000 * US_PER_S ? short_seconds(time_max(us, 0)) : compact_duration(us);
 }
 
-struct short_text figure_dots(int votes, int need) {
+struct short_text panel_format_vote_dots(int votes, int need) {
     votes = clamp(votes, 0, need);
     return short_format("%.*s%.*s", votes, "●●●●●●●●●●", need - votes, "○○○○○○○○○○");
 }
 
-struct short_text figure_votes(const struct state *state, struct node_set voters) {
+struct short_text panel_format_votes(const struct state *state, struct node_set voters) {
     return short_format("%u of %u votes", state_votes(state, voters),
                         set_count(state_voters(state)));
 }

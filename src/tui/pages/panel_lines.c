@@ -55,23 +55,24 @@ static struct panel_line *panel_add_pair(struct panel *panel, const char *label,
     return line;
 }
 
-/* Adds a label, a bar that shows left_us of whole_us, and the time left. */
+/* Adds a label, a bar that shows left_us of total_us, and the time left. */
 static void add_timer(struct panel *panel, const char *label, enum style style, int64_t left_us,
-                      int64_t whole_us) {
-    struct panel_line *line = panel_add_pair(panel, label, STYLE_PLAIN, figure_time(left_us).data);
+                      int64_t total_us) {
+    struct panel_line *line =
+        panel_add_pair(panel, label, STYLE_PLAIN, panel_format_time(left_us).data);
     line->bar_style = style;
     line->bar_part = left_us;
-    line->bar_whole = whole_us;
+    line->bar_whole = total_us;
 }
 
-/* Adds a label, and at the right end the first of `figures` that fits.  The list ends with NULL.
+/* Adds a label, and at the right end the first of `variants` that fits.  The list ends with NULL.
  */
 static void add_longest(struct panel *panel, const char *label, enum style style,
-                        const char *const *figures) {
-    while (figures[1] != NULL &&
-           text_columns(label) + VALUE_GAP_COLS + text_columns(*figures) > panel->cols)
-        figures++;
-    panel_add_pair(panel, label, style, *figures);
+                        const char *const *variants) {
+    while (variants[1] != NULL &&
+           text_columns(label) + VALUE_GAP_COLS + text_columns(*variants) > panel->cols)
+        variants++;
+    panel_add_pair(panel, label, style, *variants);
 }
 
 const char *panel_heart(const struct panel *panel) {
@@ -82,9 +83,9 @@ enum style panel_heartbeat_style(const struct panel *panel, int64_t age_us) {
     const struct scene *scene = panel->scene;
     const struct timers *timers = &scene->view->header.elect.timers;
     /* The next heartbeat is due after one period, and may take ring_us to come round the ring. */
-    const int64_t overdue_us =
-        scene->programs ? OVERDUE_HOPS * timers->hop_us : timers->heartbeat_us + timers->ring_us;
-    return panel->runs && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN;
+    const int64_t overdue_us = scene->runs_programs ? OVERDUE_HOPS * timers->hop_us
+                                                    : timers->heartbeat_us + timers->ring_us;
+    return panel->is_running && age_us > overdue_us ? STYLE_WARN : STYLE_PLAIN;
 }
 
 /* Adds a label, and the age of the node's last heartbeat. */
@@ -97,17 +98,17 @@ static void add_heartbeat(struct panel *panel, const char *label) {
                                      text_temp("no %s", heart), NULL };
         const char *const unknown[] = { "heartbeat unknown", text_temp("%s unknown", heart),
                                         text_temp("%s ?", heart), NULL };
-        add_longest(panel, label, STYLE_DIM, scene->programs ? unknown : none);
+        add_longest(panel, label, STYLE_DIM, scene->runs_programs ? unknown : none);
         return;
     }
 
     const int64_t age_us = time_minus(scene->now_us, panel->state->heartbeat_us);
-    const struct short_text age = figure_time(age_us);
-    const char *const figures[] = { text_temp("heartbeat %s ago", age.data),
-                                    text_temp("heartbeat %s", age.data),
-                                    text_temp("%s %s ago", heart, age.data),
-                                    text_temp("%s %s", heart, age.data), NULL };
-    add_longest(panel, label, panel_heartbeat_style(panel, age_us), figures);
+    const struct short_text age = panel_format_time(age_us);
+    const char *const variants[] = { text_temp("heartbeat %s ago", age.data),
+                                     text_temp("heartbeat %s", age.data),
+                                     text_temp("%s %s ago", heart, age.data),
+                                     text_temp("%s %s", heart, age.data), NULL };
+    add_longest(panel, label, panel_heartbeat_style(panel, age_us), variants);
 }
 
 /* Adds a line such as "term 3   ♥ 0.2 s ago".  On the left is the term, or for a program without
@@ -123,8 +124,8 @@ static void add_term(struct panel *panel) {
     }
 
     struct text label = text_local(24);
-    if (!scene->programs || node->term != TERM_NONE)
-        text_addf(&label, "term %s", words_term(node->term).data);
+    if (!scene->runs_programs || node->term != TERM_NONE)
+        text_addf(&label, "term %s", compact_term(node->term).data);
     else if (follows)
         text_addf(&label, "follows %s", node_name(node->follows));
     else if (panel->status == STATUS_LEADER)
@@ -133,12 +134,12 @@ static void add_term(struct panel *panel) {
     const int64_t since_us = follows ? panel->report->follows_us : node->changed_us;
     const int64_t age_us = time_minus(scene->now_us, since_us);
     const struct short_text since =
-        panel->status == STATUS_DOWN ? figure_outage(age_us) : figure_time(age_us);
+        panel->status == STATUS_DOWN ? panel_format_outage(age_us) : panel_format_time(age_us);
     if (panel->status == STATUS_DOWN) {
-        const char *const figures[] = { text_temp("down for %s", since.data),
-                                        text_temp("down %s", since.data),
-                                        text_temp("✖ %s", since.data), NULL };
-        add_longest(panel, label.data, STYLE_PLAIN, figures);
+        const char *const variants[] = { text_temp("down for %s", since.data),
+                                         text_temp("down %s", since.data),
+                                         text_temp("✖ %s", since.data), NULL };
+        add_longest(panel, label.data, STYLE_PLAIN, variants);
     } else if (scene->view->header.subject->sends_packets) {
         panel_add_pair(panel, label.data, STYLE_PLAIN,
                        since_us == TIME_PAST ? "" : text_temp("for %s", since.data));
@@ -150,16 +151,16 @@ static void add_term(struct panel *panel) {
 /* Adds for how long a node has been paused. */
 static void add_paused(struct panel *panel) {
     const int64_t paused_us = time_minus(panel->scene->now_us, panel->state->changed_us);
-    panel_add(panel, STYLE_PLAIN, text_temp("paused for %s", figure_outage(paused_us).data));
+    panel_add(panel, STYLE_PLAIN, text_temp("paused for %s", panel_format_outage(paused_us).data));
 }
 
 /* Adds which keys revive a node that is down, if the user may press them.  A lesson tells that
  * itself. */
 static void add_revive(struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
-    const uint8_t node = panel->scene->in_first[panel->node];
-    if (panel->status != STATUS_DOWN || !panel->state->started || d->playhead->past ||
-        dashboard_why_not_act(d) != NULL || dashboard_shows_lesson(d))
+    const uint8_t node = panel->scene->main_node[panel->node];
+    if (panel->status != STATUS_DOWN || !panel->state->started || d->playhead->is_past ||
+        dashboard_readonly_reason(d) != NULL || dashboard_shows_lesson(d))
         return;
 
     /* A touch screen has a button for this. */
@@ -177,23 +178,23 @@ static void add_revive(struct panel *panel) {
 /* Adds the line about voting: a leader's lease (as a warning in its last quarter), a follower's
  * vote, a candidate's votes, or else a few words for the status. */
 static void add_vote(struct panel *panel) {
-    static const char *const otherwise[STATUS_COUNT] = {
+    static const char *const status_texts[STATUS_COUNT] = {
         [STATUS_FOLLOWER] = "free to vote",
         [STATUS_CANDIDATE] = "announces itself",
-        [STATUS_LAPSED] = "lease expired",
+        [STATUS_LEASE_EXPIRED] = "lease expired",
         [STATUS_PRE_CANDIDATE] = "in a pre-vote",
     };
     const struct scene *scene = panel->scene;
     const struct timers *timers = &scene->view->header.elect.timers;
-    const uint8_t voted = panel->state->voted;
-    const int64_t lease_us = time_minus(panel->state->lease_us, scene->now_us);
+    const uint8_t voted = panel->state->voted_for;
+    const int64_t lease_us = time_minus(panel->state->lease_until_us, scene->now_us);
     const int64_t vote_until_us = time_minus(panel->state->vote_until_us, scene->now_us);
 
     if (panel->status == STATUS_DOWN) {
         add_revive(panel);
     } else if (panel->status == STATUS_PAUSED) {
         add_paused(panel);
-    } else if (panel->status == STATUS_LAPSED && state_denies_lease(panel->state)) {
+    } else if (panel->status == STATUS_LEASE_EXPIRED && state_denies_lease(panel->state)) {
         panel_add(panel, STYLE_DIM, "holds no lease");
     } else if (set_has(situation_joining(scene->state), panel->node)) {
         const char *joining = "joining: no vote yet";
@@ -205,13 +206,14 @@ static void add_vote(struct panel *panel) {
     } else if (panel->status == STATUS_FOLLOWER && vote_until_us > 0) {
         add_timer(panel, text_temp("vote: %s", voted == NODE_NONE ? "–" : node_name(voted)),
                   STYLE_BAR, vote_until_us, timers->vote_timeout_us);
-    } else if (panel->status == STATUS_CANDIDATE && scene->need > 0) {
+    } else if (panel->status == STATUS_CANDIDATE && scene->votes_needed > 0) {
         /* The line reads "2 of 5 votes ●●○". */
         const struct node_set voters = state_votes_for(scene->state, panel->node);
-        panel_add_pair(panel, figure_votes(scene->state, voters).data, STYLE_PLAIN,
-                       figure_dots(state_votes(scene->state, voters), scene->need).data);
+        panel_add_pair(
+            panel, panel_format_votes(scene->state, voters).data, STYLE_PLAIN,
+            panel_format_vote_dots(state_votes(scene->state, voters), scene->votes_needed).data);
     } else {
-        panel_add(panel, STYLE_PLAIN, otherwise[panel->status]);
+        panel_add(panel, STYLE_PLAIN, status_texts[panel->status]);
     }
 }
 
@@ -219,16 +221,16 @@ static void add_vote(struct panel *panel) {
  * rows. */
 static void add_quote(struct panel *panel) {
     const struct scene *scene = panel->scene;
-    const uint8_t leader = state_acknowledged(scene->state, panel->node, scene->now_us);
+    const uint8_t leader = state_accepted_leader(scene->state, panel->node, scene->now_us);
     const char *quote =
-        text_temp(scene->need > 0 ? "I vote for %s." : "I follow %s.", node_name(leader));
+        text_temp(scene->votes_needed > 0 ? "I vote for %s." : "I follow %s.", node_name(leader));
     const char *named = text_temp("Node %s is the leader.", node_name(leader));
-    if (!panel->runs)
+    if (!panel->is_running)
         return;
     if (leader == panel->node)
         quote = "I am the leader!";
     else if (leader == NODE_NONE && panel->status == STATUS_CANDIDATE)
-        quote = scene->need > 0 ? "Vote for me." : "Follow me.";
+        quote = scene->votes_needed > 0 ? "Vote for me." : "Follow me.";
     else if (leader == NODE_NONE)
         quote = panel->status == STATUS_PRE_CANDIDATE ? "May I lead?" : "I know no leader.";
     else if (state_named_leader(scene->state, panel->node, scene->now_us) == leader)
@@ -254,12 +256,12 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
         return "does not answer";
     if (kind != KIND_MEMBER)
         return text_format(buffer, 32, brief ? "%s %s" : "\"I am %s %s.\"",
-                           kind == KIND_ARBITER ? "an" : "a", kind_words[kind]);
+                           kind == KIND_ARBITER ? "an" : "a", kind_names[kind]);
     if (!set_has(state_participants(panel->scene->state), panel->node))
         return brief ? "has no vote" : "\"I have no vote.\"";
     if (!set_has(state_electable(panel->scene->state), panel->node))
         return brief ? "only votes" : "\"I only vote.\"";
-    if (is_polled && panel->state->silent)
+    if (is_polled && panel->state->reports_no_leader)
         return "\"I do not lead.\"";
     if (leader == NODE_NONE || leader == panel->node)
         return brief ? "\"Who leads?\"" : "\"I know no leader.\"";
@@ -272,12 +274,12 @@ static const char *quote_of_program(const struct panel *panel, char buffer[32]) 
 
 /* Returns the informative end of a node's error message: what follows a known lead-in, or else
  * all but a leading node letter such as "A:", which the panel shows anyway. */
-static const char *gist_of(const char *error) {
-    static const char *const leads[] = { "last output: ", "by itself " };
-    for (size_t i = 0; i < COUNT_OF(leads); i++) {
-        const char *found = strstr(error, leads[i]);
+static const char *error_summary(const char *error) {
+    static const char *const prefixes[] = { "last output: ", "by itself " };
+    for (size_t i = 0; i < COUNT_OF(prefixes); i++) {
+        const char *found = strstr(error, prefixes[i]);
         if (found != NULL)
-            return found + strlen(leads[i]);
+            return found + strlen(prefixes[i]);
     }
 
     return error[1] == ':' ? error + 2 : error;
@@ -288,10 +290,11 @@ static const char *gist_of(const char *error) {
 static void add_report(struct panel *panel) {
     const struct view_report *report = panel->report;
     const bool down = panel->status == STATUS_DOWN;
-    /* The buffer has a fixed size, so gist_of() may look at the second byte of an empty error. */
-    const char *gist = gist_of(report->error);
+    /* The buffer has a fixed size, so error_summary() may look at the second byte of an empty
+     * error. */
+    const char *summary = error_summary(report->error);
     if (report->error[0] != '\0')
-        panel_add(panel, STYLE_ERROR, gist + strspn(gist, " "));
+        panel_add(panel, STYLE_ERROR, summary + strspn(summary, " "));
     else if (node_faults_any(panel->scene->state, panel->node))
         panel_add(panel, STYLE_WARN,
                   node_faults_describe(panel->scene->state, panel->node, panel->cols).data);
@@ -302,8 +305,8 @@ static void add_report(struct panel *panel) {
     else if (down)
         panel_add(panel, STYLE_PLAIN,
                   report->role[0] != '\0' ? text_temp("was %s", report->role) : "");
-    else if (report->why[0] != '\0')
-        panel_add(panel, STYLE_PLAIN, report->why);
+    else if (report->reason[0] != '\0')
+        panel_add(panel, STYLE_PLAIN, report->reason);
     else
         panel_add(panel, panel->status == STATUS_LEADER ? STYLE_LEADER : STYLE_PLAIN,
                   quote_of_program(panel, (char[32]){ 0 }));
@@ -313,11 +316,11 @@ static void add_report(struct panel *panel) {
  * or else what it has stored. */
 static void add_output(struct panel *panel) {
     const struct dashboard *d = panel->scene->d;
-    const bool present = !d->playhead->past && panel->scene->view == d->view;
+    const bool present = !d->playhead->is_past && panel->scene->view == d->view;
     const char *last = present ? output_last_line(d, panel->node) : "";
     if (last[0] != '\0')
         panel_add(panel, STYLE_DIM, last);
-    else if (panel->runs && panel->report->stored[0] != '\0')
+    else if (panel->is_running && panel->report->stored[0] != '\0')
         panel_add(panel, STYLE_DIM, text_temp("stored %s", panel->report->stored));
     else
         panel_add(panel, STYLE_DIM, ""); /* the next line keeps its row */
@@ -326,16 +329,16 @@ static void add_output(struct panel *panel) {
 /* Adds which nodes a running node cannot send to, or else which it cannot receive from. */
 static void add_reach(struct panel *panel) {
     const struct scene *scene = panel->scene;
-    const struct node_set away =
+    const struct node_set disconnected =
         set_minus(set_all(scene->view->nodes), cuts_mutual(&scene->state->cuts, panel->node));
-    if (!scene->programs && panel->cols < QUOTE_COLS)
+    if (!scene->runs_programs && panel->cols < QUOTE_COLS)
         return; /* the quote needs this row */
-    if (!panel->runs || set_is_empty(away))
+    if (!panel->is_running || set_is_empty(disconnected))
         return;
 
     const struct node_set unreached = scene->state->cuts.blocked[panel->node];
     if (set_is_empty(unreached))
-        panel_add(panel, STYLE_DIM, text_temp("cannot hear %s", short_letters(away).data));
+        panel_add(panel, STYLE_DIM, text_temp("cannot hear %s", short_letters(disconnected).data));
     else
         panel_add(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(unreached).data));
 }
@@ -351,7 +354,7 @@ static void add_builtin_lines(struct panel *panel) {
 static void add_program_lines(struct panel *panel) {
     /* A hung disk and its like are told by add_report(), which then keeps the second line. */
     const bool shows_lease = panel->status == STATUS_LEADER &&
-                             panel->state->lease_us != TIME_NEVER &&
+                             panel->state->lease_until_us != TIME_NEVER &&
                              !node_faults_any(panel->scene->state, panel->node);
 
     add_term(panel);
@@ -373,7 +376,7 @@ static void panel_add_lines(struct panel *panel) {
 
     if (tui->hides_election)
         add_revive(panel);
-    else if (panel->scene->programs)
+    else if (panel->scene->runs_programs)
         add_program_lines(panel);
     else
         add_builtin_lines(panel);
@@ -387,11 +390,11 @@ struct panel panel_of(const struct scene *scene, uint8_t node, int cols) {
         .now_us = scene->now_us,
         .node = node,
         .status = status,
-        .runs = status != STATUS_DOWN && status != STATUS_PAUSED,
+        .is_running = status != STATUS_DOWN && status != STATUS_PAUSED,
         .state = &scene->state->node[node],
         .report = &scene->view->reported[node],
         .cols = cols,
-        .role = subject_node_look(scene->state, node, scene->now_us).role,
+        .role = subject_node_appearance(scene->state, node, scene->now_us).role,
     };
 
     panel_add_lines(&panel);

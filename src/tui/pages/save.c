@@ -32,11 +32,11 @@
 #include "runtime/session/session.h"
 #include "tui/model/limits.h"
 
-enum { SAVE_PATH_BYTES = TYPED_BYTES + 40 };
+enum { SAVE_PATH_BYTES = PROMPT_LINE_BYTES + 40 };
 
 /* Makes a name from the local time that no file has yet, even if a key is pressed twice in a
  * second. */
-static void make_up_name(const char *extension, char out[SAVE_PATH_BYTES]) {
+static void generate_name(const char *extension, char out[SAVE_PATH_BYTES]) {
     enum { TRIES_MAX = 99 };
     const time_t now = time(NULL);
     char stem[40] = "ringleader";
@@ -52,7 +52,7 @@ static void make_up_name(const char *extension, char out[SAVE_PATH_BYTES]) {
 /* Makes the name of a file from what the user typed, with `extension` unless it has one. */
 static void name_file(const char *path, const char *extension, char out[SAVE_PATH_BYTES]) {
     if (*path == '\0') {
-        make_up_name(extension, out);
+        generate_name(extension, out);
         return;
     }
 
@@ -79,18 +79,18 @@ bool save_scenario(struct dashboard *d, const char *path) {
         text_copy(name, length < sizeof name ? length + 1 : sizeof name, base);
 
     struct err_info info;
-    FILE *out = output_new(file, d->scripted, &info);
+    FILE *out = output_create(file, d->is_scripted, &info);
     if (out != NULL)
         command_log_write(d->command_log, dashboard_present(d)->state, header, name, out);
-    if (!output_close_new(out, file, &info))
-        return answer_refuse(d, "%s", info.text);
+    if (!output_close_created(out, file, &info))
+        return status_message_error(d, "%s", info.text);
 
     struct text command = text_local(COMMAND_LINE_BYTES);
-    repeat_describe_file(header, file, 0, &command);
+    reproduce_describe_file(header, file, 0, &command);
 
-    struct text words = answer_begin(d);
-    text_add(&words, "saved; play it again: ");
-    text_add(&words, command.data);
+    struct text message = status_message_begin(d);
+    text_add(&message, "saved; play it again: ");
+    text_add(&message, command.data);
 
     return true;
 }
@@ -101,20 +101,20 @@ void save_by_key(struct dashboard *d) {
 
 bool save_screen(struct dashboard *d, const char *path) {
     char file[SAVE_PATH_BYTES];
-    enum picture_format format;
+    enum screenshot_format format;
     name_file(path, ".svg", file);
-    if (!picture_format(file, &format))
-        return answer_refuse(d, "expected a file's name that ends in .txt, .ans or .svg");
+    if (!screenshot_format(file, &format))
+        return status_message_error(d, "expected a file's name that ends in .txt, .ans or .svg");
 
     screen_draw(d); /* without the line that asked for it */
     struct err_info info;
-    FILE *out = output_new(file, d->scripted, &info);
+    FILE *out = output_create(file, d->is_scripted, &info);
     if (out != NULL)
-        picture_write(d->cells, format, d->theme, out);
-    if (!output_close_new(out, file, &info))
-        return answer_refuse(d, "%s", info.text);
+        screenshot_write(d->cells, format, d->theme, out);
+    if (!output_close_created(out, file, &info))
+        return status_message_error(d, "%s", info.text);
 
-    answer_with(d, "saved the screen as %s", file);
+    status_message_info(d, "saved the screen as %s", file);
     return true;
 }
 
@@ -124,7 +124,7 @@ bool save_screen(struct dashboard *d, const char *path) {
 static struct run_record *record_history(const struct dashboard *d) {
     const struct history *history = &d->playhead->history;
     struct event event;
-    struct moment *earliest = calloc(1, sizeof *earliest);
+    struct history_cursor *earliest = calloc(1, sizeof *earliest);
     struct run_record *record = earliest != NULL ? run_record_new(&d->session->header) : NULL;
     if (record == NULL) {
         free(earliest);
@@ -132,11 +132,11 @@ static struct run_record *record_history(const struct dashboard *d) {
     }
 
     if (history->first > 0)
-        run_record_skip(record, history_view(history, earliest, history->first)->state);
+        run_record_start_from(record, history_view(history, earliest, history->first)->state);
     free(earliest);
 
     for (size_t number = history->first; number < history->count; number++)
-        run_record_event(record, history_get(history, number, &event));
+        run_record_on_event(record, history_get(history, number, &event));
 
     run_record_end(record, dashboard_newest_us(d));
     return record;
@@ -147,7 +147,7 @@ static void describe_run(const struct dashboard *d, struct run_record *record,
     struct results results;
     results_init(&results, NULL);
     struct entry *entry = run_entry_add_session(&results, d->session, record->timeline.end_us, "");
-    document->lacks_memory |= entry == NULL;
+    document->is_out_of_memory |= entry == NULL;
 
     if (entry != NULL) {
         entry->summary = record->summary;
@@ -165,15 +165,15 @@ static bool write_new(const struct dashboard *d, const struct document *document
     enum document_format format = DOCUMENT_HTML;
     (void)document_format_of(file, &format);
 
-    FILE *out = output_new(file, d->scripted, info);
+    FILE *out = output_create(file, d->is_scripted, info);
     const bool has_memory = out == NULL || document_write(document, format, out);
-    if (!output_close_new(out, file, info))
+    if (!output_close_created(out, file, info))
         return false;
     if (has_memory)
         return true;
 
     unlink(file);
-    output_refuse(file, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
+    output_error(file, ERR_NO_MEMORY, err_text(ERR_NO_MEMORY), info);
     return false;
 }
 
@@ -183,36 +183,36 @@ static bool write_files(struct dashboard *d, const char *file, const char *secon
     struct err_info info;
     struct run_record *record = record_history(d);
     if (record == NULL)
-        return answer_refuse(d, "%s", err_text(ERR_NO_MEMORY));
+        return status_message_error(d, "%s", err_text(ERR_NO_MEMORY));
 
     describe_run(d, record, &document);
 
     const bool is_written = write_new(d, &document, file, &info) &&
                             (second[0] == '\0' || write_new(d, &document, second, &info));
-    const bool is_early = summary_downtime_is_provisional(&record->summary);
+    const bool is_provisional = summary_downtime_is_provisional(&record->summary);
     document_free(&document);
     run_record_free(record);
     if (!is_written)
-        return answer_refuse(d, "%s", info.text);
+        return status_message_error(d, "%s", info.text);
 
-    if (is_early) {
-        answer_with(d, "not read back yet, so export again later; wrote %s", file);
+    if (is_provisional) {
+        status_message_info(d, "not read back yet, so export again later; wrote %s", file);
         return true;
     }
 
-    answer_with(d, "wrote the report to %s%s", file, second[0] != '\0' ? " and .md" : "");
+    status_message_info(d, "wrote the report to %s%s", file, second[0] != '\0' ? " and .md" : "");
     return true;
 }
 
 bool save_report(struct dashboard *d, const char *path) {
     char file[SAVE_PATH_BYTES], second[SAVE_PATH_BYTES] = "";
     enum document_format format;
-    if (d->reading)
-        return answer_refuse(d, "the recording is still being read; try again in a moment");
+    if (d->is_loading)
+        return status_message_error(d, "the recording is still being read; try again in a moment");
 
     name_file(path, ".html", file);
     if (!document_format_of(file, &format))
-        return answer_refuse(d, "expected the name of a file that ends in .html or .md");
+        return status_message_error(d, "expected the name of a file that ends in .html or .md");
     if (path[0] == '\0')
         text_format(second, sizeof second, "%.*s.md", (int)(strlen(file) - strlen(".html")), file);
 

@@ -22,44 +22,46 @@
  * numbers give way if they would cost the ring its panels or a node its row.  Two clusters have
  * rows of their own for them, and a lesson needs the space on a small screen. */
 static void divide_rows(struct scene *out, struct rect rect) {
-    enum { ROOMY_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
+    enum { TALL_ROWS = 22 }; /* with fewer, the story needs the row of the bars' legend */
     const uint8_t nodes = out->view->nodes;
-    const bool is_roomy = rect.rows >= ROOMY_ROWS;
-    int bars = bars_count(&out->bars) == 0 ? 0 : bars_count(&out->bars) + is_roomy;
-    int numbers = out->d->second == NULL && rect.rows > nodes + 1 &&
-                  (is_roomy || !dashboard_shows_lesson(out->d));
+    const bool is_tall = rect.rows >= TALL_ROWS;
+    int bars = bars_count(&out->bars) == 0 ? 0 : bars_count(&out->bars) + is_tall;
+    int metrics = out->d->comparison == NULL && rect.rows > nodes + 1 &&
+                  (is_tall || !dashboard_shows_lesson(out->d));
 
-    stage_compute(nodes, PANEL_LINES_SHOWN, rect.cols, rect.rows - bars - numbers, &out->stage);
-    if (!out->stage.fits && numbers > 0) {
-        stage_compute(nodes, PANEL_LINES_SHOWN, rect.cols, rect.rows - bars, &out->stage);
-        numbers = !out->stage.fits;
+    ring_layout_compute(nodes, PANEL_LINES_SHOWN, rect.cols, rect.rows - bars - metrics,
+                        &out->layout);
+    if (!out->layout.fits && metrics > 0) {
+        ring_layout_compute(nodes, PANEL_LINES_SHOWN, rect.cols, rect.rows - bars, &out->layout);
+        metrics = !out->layout.fits;
     }
 
     /* In a list, each node's row has its bar. */
-    if (!out->stage.fits)
-        bars = out->bars.extra_name != NULL && rect.rows > nodes + 1 + numbers;
+    if (!out->layout.fits)
+        bars = out->bars.extra_name != NULL && rect.rows > nodes + 1 + metrics;
 
-    out->rect = (struct rect){ rect.row, rect.col, rect.rows - bars - numbers, rect.cols };
+    out->rect = (struct rect){ rect.row, rect.col, rect.rows - bars - metrics, rect.cols };
     out->bar_rows = (struct rect){ rect.row + out->rect.rows, rect.col, bars, rect.cols };
-    out->numbers = (struct rect){ out->bar_rows.row + bars, rect.col, numbers, rect.cols };
+    out->metrics = (struct rect){ out->bar_rows.row + bars, rect.col, metrics, rect.cols };
 }
 
-void scene_compute(struct scene *out, const struct dashboard *d, enum which_run world,
+void scene_compute(struct scene *out, const struct dashboard *d, enum comparison_side cluster,
                    struct rect rect, struct cells *cells) {
-    const bool second = world == RUN_SECOND;
-    const struct view *view = second ? second_run_view(d->second, d->now_us) : d->view;
+    const bool is_comparison = cluster == COMPARISON_SECOND;
+    const struct view *view = is_comparison ? comparison_view(d->comparison, d->now_us) : d->view;
     out->d = d;
     out->cells = cells;
     out->view = view;
     out->state = view->state;
     out->tui = subject_tui_of(view->header.subject);
     /* A second cluster in real time started later, so its time is behind. */
-    out->now_us = second ? second_run_time_us(d->second, d->now_us) : d->now_us;
-    out->programs = view->header.subject->reports_roles;
-    out->need = view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
+    out->now_us = is_comparison ? comparison_time_us(d->comparison, d->now_us) : d->now_us;
+    out->runs_programs = view->header.subject->reports_roles;
+    out->votes_needed =
+        view->header.elect.policy == QUORUM_NONE ? 0 : state_quorum_size(view->state);
     out->availability = state_availability(view->state, out->now_us);
     for (uint8_t i = 0; i < view->nodes; i++)
-        out->status[i] = subject_node_look(view->state, i, out->now_us).status;
+        out->status[i] = subject_node_appearance(view->state, i, out->now_us).status;
 
     out->bars = (struct bars){ 0 };
     if (out->tui->describe_bars != NULL)
@@ -67,21 +69,21 @@ void scene_compute(struct scene *out, const struct dashboard *d, enum which_run 
     divide_rows(out, rect);
 
     /* Whom keys would hit in this world, and which cuts an open dialog would make there. */
-    struct partners partners;
+    struct node_map partners;
     struct command planned;
     for (uint8_t i = 0; i < NODES_MAX; i++)
         partners.of[i] = i;
-    if (second)
-        partners = second_run_partners(d->second, d->view->state, view->state, d->now_us);
+    if (is_comparison)
+        partners = comparison_node_map(d->comparison, d->view->state, view->state, d->now_us);
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        out->in_first[partners.of[i]] = i;
+        out->main_node[partners.of[i]] = i;
 
     /* Add to the cuts in force those of the open dialog, renamed to this world's nodes. */
     out->cuts = view->state->cuts;
     if (partition_command(d, &planned)) {
-        partners_apply(&partners, &planned);
-        cuts_command(&out->cuts, &planned);
+        node_map_apply(&partners, &planned);
+        cuts_apply(&out->cuts, &planned);
     }
 
-    out->sides = cuts_sides(&out->cuts, out->side);
+    out->side_count = cuts_sides(&out->cuts, out->side);
 }

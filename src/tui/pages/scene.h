@@ -24,30 +24,30 @@ struct scene {
     const struct state *state;
     const struct subject_tui *tui;
     int64_t now_us;
-    bool programs;                 /* the nodes do not run the built-in election */
+    bool runs_programs;            /* the nodes do not run the built-in election */
     struct rect rect;              /* of the stage on the screen */
-    struct rect bar_rows, numbers; /* on the screen, below the stage; they may have no rows */
-    struct stage stage;
+    struct rect bar_rows, metrics; /* on the screen, below the stage; they may have no rows */
+    struct ring_layout layout;
     struct bars bars;
     struct availability availability;
     enum node_status status[NODES_MAX];
-    uint8_t need;                    /* votes that make a leader; 0: none */
+    uint8_t votes_needed;            /* votes that make a leader; 0: none */
     struct cuts cuts;                /* as they are, or as the open dialog would make them */
     struct node_set side[NODES_MAX]; /* the groups that these cuts leave */
-    uint8_t sides;
-    uint8_t in_first[NODES_MAX]; /* each node's partner in the first world, on which keys act */
+    uint8_t side_count;
+    uint8_t main_node[NODES_MAX]; /* each node's partner in the first world, on which keys act */
 };
 
 /* Computes the scene of one world, to be drawn into `rect` of `cells`.
  * The stage may leave rows at the bottom for the subject's bars, and for the four
  * numbers of a single cluster. */
-void scene_compute(struct scene *out, const struct dashboard *d, enum which_run world,
+void scene_compute(struct scene *out, const struct dashboard *d, enum comparison_side cluster,
                    struct rect rect, struct cells *cells);
 
 /* Returns a node's place on the stage: its position in the ring, counted from node 0. */
 static inline int scene_place(const struct scene *self, uint8_t node) {
     const struct view *view = self->view;
-    return (view->place[node] + view->nodes - view->place[0]) % view->nodes;
+    return (view->ring_position[node] + view->nodes - view->ring_position[0]) % view->nodes;
 }
 
 /* Turns a rectangle of the stage into one of the screen. */

@@ -32,26 +32,26 @@ struct footer_item {
     enum footer_priority priority;
     int code;         /* that a click presses; CODE_NONE: the key is not shown */
     enum style style; /* of the label */
-    struct short_text word;
+    struct short_text text;
 };
 
 /* Returns how a key appears in the footer.  An essential key that is of no use now is dimmed. */
 static struct footer_item footer_item_of(const struct dashboard *d, const struct key *key) {
     enum { NODE_NAME_COLS_MIN = 50 }; /* on a narrower screen the name would displace a key */
     struct footer_item item = { FOOTER_OTHER, CODE_NONE, STYLE_KEY, { "" } };
-    if (key->word == NULL)
+    if (key->footer_text == NULL)
         return item;
 
-    item.code = keymap_if_useful(d, key);
-    item.word = short_format("%s", key->word);
+    item.code = keymap_footer_code(d, key);
+    item.text = short_format("%s", key->footer_text);
     if ((key->flags & KEY_NAMES_NODE) != 0 && item.code != CODE_NONE &&
         d->cols >= NODE_NAME_COLS_MIN)
-        item.word = short_format("%s %s", key->word, node_name(d->selected));
+        item.text = short_format("%s %s", key->footer_text, node_name(d->selected));
     if ((key->flags & KEY_PINNED) != 0)
         item.priority = FOOTER_PINNED;
 
     if ((key->flags & KEY_ESSENTIAL) != 0 && page_on_top(d) == &main_page &&
-        dashboard_why_not_act(d) == NULL) {
+        dashboard_readonly_reason(d) == NULL) {
         item.priority = FOOTER_ESSENTIAL;
         item.style = item.code != CODE_NONE ? STYLE_KEY : STYLE_DIM;
         item.code = code_by_name(key->label, strlen(key->label));
@@ -65,10 +65,10 @@ static struct footer_item footer_item_of(const struct dashboard *d, const struct
 static int draw_key(const struct key *key, const struct footer_item *item, struct rect rect,
                     int col, struct cells *cells) {
     struct rect place = { rect.row, rect.col + col, 1, 0 };
-    cells_begin(cells, CLICK_KEY, (uint32_t)item->code);
+    cells_begin_clickable(cells, CLICK_KEY, (uint32_t)item->code);
     col += cells_text(cells, rect, 0, col, item->style, key->label) + 1;
-    col += cells_text(cells, rect, 0, col, STYLE_DIM, item->word.data);
-    cells_end(cells);
+    col += cells_text(cells, rect, 0, col, STYLE_DIM, item->text.data);
+    cells_end_clickable(cells);
 
     /* `place` steps over the words of the label, each with the blank behind it. */
     for (const char *at = key->label; *at != '\0'; at += place.cols, place.col += place.cols) {
@@ -99,7 +99,7 @@ static void draw_footer(const struct dashboard *d, struct rect rect, struct cell
                 continue;
 
             /* The 1 is the blank between label and word. */
-            cols += GAP + text_columns(keys[i]->label) + 1 + text_columns(items[i].word.data);
+            cols += GAP + text_columns(keys[i]->label) + 1 + text_columns(items[i].text.data);
             if (cols > rect.cols)
                 items[i].code = CODE_NONE;
         }
@@ -137,17 +137,17 @@ void screen_draw(struct dashboard *d) {
     cells_clear(cells, d->rows, d->cols);
     screen_layout(d, &layout);
     /* Keys that change the cluster are refused while it cannot be seen (dashboard.c). */
-    d->too_small = layout.too_small;
+    d->is_too_small = layout.is_too_small;
 
-    if (layout.too_small) {
+    if (layout.is_too_small) {
         const bool q_quits = display_can_quit() && page_on_top(d) == &main_page;
         const char *needs =
             text_temp("needs %dx%d, has %dx%d%s", LAYOUT_COLS_MIN, layout.rows_needed, d->cols,
                       d->rows, q_quits ? "; q quits" : "");
         /* The reason why a key was refused takes the place of the size. */
-        const bool refused = d->answer_bad && d->answer[0] != '\0';
+        const bool has_error = d->status_is_error && d->status_message[0] != '\0';
         draw_lines(cells, (struct rect){ 0, 0, d->rows, d->cols }, 0,
-                   refused ? STYLE_ERROR : STYLE_PLAIN, refused ? d->answer : needs);
+                   has_error ? STYLE_ERROR : STYLE_PLAIN, has_error ? d->status_message : needs);
     } else {
         status_draw_title(d, &layout, cells);
         status_draw(d, &layout, cells);
@@ -157,15 +157,15 @@ void screen_draw(struct dashboard *d) {
         timeline_draw(d, &layout, cells);
         if (!display_traits().has_buttons)
             draw_footer(d, layout.footer, cells);
-        for (int i = 0; i < d->on_top_count; i++) {
-            const struct page *page = d->on_top[i];
+        for (int i = 0; i < d->overlay_count; i++) {
+            const struct page *page = d->overlay[i];
             /* The standard sheet has a margin of 1 column, and 12 for the labels of its lines. */
-            struct sheet usual = { page->title, draw_narrowed(layout.body, SHEET_COLS), .margin = 1,
-                                   .label_cols = 12 };
+            struct sheet default_sheet = { page->title, draw_narrowed(layout.body, SHEET_COLS),
+                                           .margin = 1, .label_cols = 12 };
             if (page->draw != NULL)
                 page->draw(d, &layout, cells);
             else if (page->fill != NULL)
-                sheet_draw(d, page, &usual);
+                sheet_draw(d, page, &default_sheet);
         }
     }
 

@@ -50,35 +50,35 @@
 static struct short_text exact_time(int64_t us, bool unit) {
     const int ms = (int)(us / US_PER_MS % 1000);
     if (us >= 3600 * US_PER_S)
-        return short_format("%s.%03d", words_hours(us).data, ms);
+        return short_format("%s.%03d", compact_hours(us).data, ms);
     return short_format("%d.%03d%s", (int)(us / US_PER_S), ms, unit ? " s" : "");
 }
 
 /* Adds the clock to the title: whether the past is shown or the run is paused or over, the
  * speed, and the time, which is exact in the past and during a pause. */
 static void add_clock(const struct dashboard *d, enum style style, struct strip *strip) {
-    const char *glyph = d->playhead->playing ? "▸" : "‖";
-    const bool past = d->playhead->past;
-    if (past && d->live) {
+    const char *glyph = d->playhead->is_playing ? "▸" : "‖";
+    const bool past = d->playhead->is_past;
+    if (past && d->is_live) {
         strip_add(strip, 19, STYLE_WARN, "%s PAST %s ago%s", glyph,
-                  words_duration(dashboard_newest_us(d) - d->now_us).data,
+                  compact_duration(dashboard_newest_us(d) - d->now_us).data,
                   touch_is_on() ? "" : ", n returns");
     } else if (past) {
         strip_add(strip, 19, STYLE_WARN, "REPLAY %s %s of %s", glyph,
                   exact_time(d->now_us, false).data, exact_time(dashboard_newest_us(d), true).data);
-    } else if (d->ended || d->paused) {
-        strip_add(strip, 9, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
+    } else if (d->has_ended || d->is_paused) {
+        strip_add(strip, 9, STYLE_WARN, d->has_ended ? "over" : "‖ STOPPED");
     }
 
     struct text text = strip_begin(strip, 5, style);
     speed_describe(d, &text);
     /* A replay has its time in the first item already. */
-    if (!d->live)
+    if (!d->is_live)
         return;
 
-    const bool exact = past || (d->paused && !d->ended);
+    const bool exact = past || (d->is_paused && !d->has_ended);
     strip_add(strip, 6, style, "%s",
-              (exact ? exact_time(d->now_us, true) : words_clock(d->now_us)).data);
+              (exact ? exact_time(d->now_us, true) : compact_clock(d->now_us)).data);
 }
 
 /* Adds to the title how the run departs from the protocol (rules switched off on purpose, of
@@ -92,7 +92,7 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
     /* `broken` counts those met so far, up to and including this one when its name is written.
      * The third is written as "...", and later ones not at all. */
     for (int i = 0; i < RULE_COUNT; i++) {
-        if (!rule_broken(config->broken, (enum rule)i) || broken++ > RULES_NAMED)
+        if (!rule_is_broken(config->broken, (enum rule)i) || broken++ > RULES_NAMED)
             continue;
         text_addf(&names, "%s%s", broken > 1 ? ", " : "",
                   broken > RULES_NAMED ? "..." : rule_table[i].name);
@@ -102,9 +102,9 @@ static void add_setup(const struct dashboard *d, enum style style, struct strip 
         strip_add(strip, 12, STYLE_WARN, "BROKEN RULE%s: %s", broken > 1 ? "S" : "", names.data);
     /* Only the built-in election's timers are known. */
     if (d->view->header.subject->has_known_rules &&
-        timers_broken(&config->timers) != INEQUALITY_COUNT)
+        timers_first_violation(&config->timers) != INEQUALITY_COUNT)
         strip_add(strip, 11, STYLE_WARN, "UNSAFE TIMERS");
-    if (!d->breakpoint.active)
+    if (!d->breakpoint.is_armed)
         return;
 
     struct text text = strip_begin(strip, 7, style);
@@ -117,8 +117,9 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     const struct rect rect = layout->title;
     /* Seed and engine mean nothing for a subject that runs in real time. */
     const bool details = !header->subject->runs_in_real_time;
-    const bool behind = d->playhead->past && d->live; /* the cluster runs on: the whole bar warns */
-    const enum style style = behind ? STYLE_WARN : STYLE_STATUS;
+    const bool is_behind =
+        d->playhead->is_past && d->is_live; /* the cluster runs on: the whole bar warns */
+    const enum style style = is_behind ? STYLE_WARN : STYLE_STATUS;
     const struct run_title title = subject_title(header, d->cols);
     struct strip strip = { .separator = "   " };
     if (rect.rows == 0)
@@ -126,7 +127,7 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 
     strip_add(&strip, 5, style, "ringleader");
     strip_add(&strip, 20, style, "%s", title.name);
-    add_setup(d, behind ? style : STYLE_TITLE, &strip);
+    add_setup(d, is_behind ? style : STYLE_TITLE, &strip);
     if (title.size.data[0] != '\0')
         strip_add(&strip, 3, style, "%s", title.size.data);
     else
@@ -152,17 +153,17 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
     strip_add(&strip, 2, style, "%s", header->scenario);
     /* While a page is shown, its pane tells the place in the course. */
     text = strip_begin(&strip, 7, style);
-    if (!dashboard_shows_lesson(d) || d->played.scenario != NULL)
-        course_describe_place(d, &text);
-    strip.right = true;
-    if (d->readonly)
+    if (!dashboard_shows_lesson(d) || d->started.scenario != NULL)
+        course_describe_position(d, &text);
+    strip.is_right_aligned = true;
+    if (d->is_readonly)
         strip_add(&strip, 7, style, "read-only");
 
     add_clock(d, style, &strip);
     strip_draw_bar(&strip, cells, rect, style);
     /* Put the whole row into reverse video. */
-    if (behind)
-        cells_mark(cells, rect, 0, 0, rect.cols, true);
+    if (is_behind)
+        cells_set_reverse(cells, rect, 0, 0, rect.cols, true);
 }
 
 /* ---- the status line ---- */
@@ -173,13 +174,13 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     const struct state *state = d->view->state;
     const struct node_set leaders = situation_leaders(state, d->now_us);
     const struct node_set split = summary_split_brain_at(state, d->now_us);
-    const struct short_text names = words_names(leaders);
+    const struct short_text names = compact_names(leaders);
     if (!state_is_ready(state)) {
         strip_add(strip, 20, STYLE_WARN, "starting");
     } else if (set_is_empty(leaders)) {
         strip_add(strip, 20, STYLE_WARN, "no leader");
     } else if (!set_is_empty(split)) {
-        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", words_names(split).data);
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_names(split).data);
     } else if (state_leaders_conflict(state, leaders)) {
         strip_add(strip, 20, STYLE_WARN, "★ %s claim to lead", names.data);
     } else if (leaders_are_several(leaders)) {
@@ -187,7 +188,7 @@ static void add_leader(const struct dashboard *d, struct strip *strip) {
     } else {
         const uint32_t term = state->node[set_first(leaders)].lease_term;
         strip_add(strip, 20, STYLE_LEADER, term == TERM_NONE ? "★ %s leads" : "★ %s leads term %s",
-                  names.data, words_term(term).data);
+                  names.data, compact_term(term).data);
     }
 }
 
@@ -201,7 +202,7 @@ static void add_quorum(const struct state *state, struct strip *strip) {
 
     /* Only the quorum `active` has voters that are not all nodes.  While its membership is behind
      * the kills and revivals, the count would only confuse. */
-    if (state_quorum_is_coming(state) || set_is_empty(voters)) {
+    if (state_quorum_is_pending(state) || set_is_empty(voters)) {
         strip_add(strip, 10, STYLE_PLAIN, "membership is changing");
         return;
     }
@@ -233,17 +234,21 @@ static void add_counts(const struct dashboard *d, struct strip *strip) {
 }
 
 /* Adds the verdict for a run without violations: "safe ✓" if all safety properties (those before
- * PROPERTY_L1) were judged, or else what programs do not report, as in "leases not judged". */
-static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct strip *strip) {
-    static const char *const about[PROPERTY_L1] = {
-        [PROPERTY_S1] = "terms", [PROPERTY_S2] = "leases", [PROPERTY_S6] = "followers"
+ * PROPERTY_RECOVERY) were judged, or else what programs do not report, as in "leases not judged".
+ */
+static void add_passing_verdict(const struct monitor *monitor, int64_t now_us,
+                                struct strip *strip) {
+    static const char *const subjects[PROPERTY_RECOVERY] = {
+        [PROPERTY_ELECTION_SAFETY] = "terms",
+        [PROPERTY_SINGLE_LEADER] = "leases",
+        [PROPERTY_KNOWN_LEADER] = "followers"
     }; /* S3 goes with S1; the others are always judged */
-    const struct unjudged unjudged = monitor_unjudged(monitor, now_us);
+    const struct unchecked unchecked = monitor_unchecked(monitor, now_us);
     struct text names = text_local(40);
 
-    for (unsigned i = 0; i < PROPERTY_L1; i++) {
-        if (unjudged.why[i] != UNJUDGED_NOT && about[i] != NULL)
-            text_addf(&names, "%s%s", names.length > 0 ? ", " : "", about[i]);
+    for (unsigned i = 0; i < PROPERTY_RECOVERY; i++) {
+        if (unchecked.reason[i] != UNCHECKED_NONE && subjects[i] != NULL)
+            text_addf(&names, "%s%s", names.length > 0 ? ", " : "", subjects[i]);
     }
 
     /* Before the first election it is too early to say what the programs do not report. */
@@ -257,13 +262,15 @@ static void add_unbroken(const struct monitor *monitor, int64_t now_us, struct s
 
 /* Adds the verdict for such a run where damage may show up late, so that it is never called safe.
  */
-static void add_unbroken_so_far(const struct state *state, int64_t now_us, struct strip *strip) {
+static void add_provisional_verdict(const struct state *state, int64_t now_us,
+                                    struct strip *strip) {
     const struct node_set leaders = subject_tui_of(state->subject)->hides_election
                                         ? summary_split_brain_at(state, now_us)
                                         : situation_leaders(state, now_us);
-    const bool two = state_leaders_conflict(state, leaders);
+    const bool has_conflict = state_leaders_conflict(state, leaders);
     if (state_is_ready(state))
-        strip_add(strip, 13, two ? STYLE_WARN : STYLE_PLAIN, two ? "at risk" : "no violation yet");
+        strip_add(strip, 13, has_conflict ? STYLE_WARN : STYLE_PLAIN,
+                  has_conflict ? "at risk" : "no violation yet");
 }
 
 /* Adds the verdict on the right, such as "single leader broken at 3.1 s +1 · UNSAFE ✗": the
@@ -286,41 +293,41 @@ static void add_verdict(const struct view *view, const struct monitor *monitor, 
             first = i;
     }
 
-    strip->right = true;
+    strip->is_right_aligned = true;
     if (count > 0) {
         const enum style style = expected ? STYLE_WARN : STYLE_BAD;
         struct text text = strip_begin(strip, 2, style);
         text_addf(&text, "%s violated %s", property_info(first)->title,
                   expected ? "as expected" : "at ");
         if (!expected)
-            text_add(&text, words_clock(view->property[first].first_us).data);
+            text_add(&text, compact_clock(view->property[first].first_us).data);
         if (count > 1)
             text_addf(&text, " +%d", count - 1);
 
         strip_add(strip, 15, style, is_unsafe ? "UNSAFE ✗" : "FAILED ✗");
-    } else if (view->header.subject->has_start_up) {
-        add_unbroken_so_far(view->state, now_us, strip);
+    } else if (view->header.subject->has_startup) {
+        add_provisional_verdict(view->state, now_us, strip);
     } else {
-        add_unbroken(monitor, now_us, strip);
+        add_passing_verdict(monitor, now_us, strip);
     }
 }
 
-void status_draw_world(const struct scene *self, struct rect rect) {
+void status_draw_cluster(const struct scene *self, struct rect rect) {
     enum { NARROW_COLS = 30 }; /* below this, the world's name matters most */
     const struct dashboard *d = self->d;
     /* A scene of the first world has the dashboard's own view. */
     const bool second = self->view != d->view;
     struct strip strip = { .separator = " · " };
     struct text name = strip_begin(&strip, rect.cols < NARROW_COLS ? 20 : 12, STYLE_TITLE);
-    second_run_label(d->second, second ? RUN_SECOND : RUN_FIRST, &name);
-    add_verdict(self->view, second ? &d->second->session.monitor : &d->session->monitor, d->now_us,
-                &strip);
+    comparison_label(d->comparison, second ? COMPARISON_SECOND : COMPARISON_FIRST, &name);
+    add_verdict(self->view, second ? &d->comparison->session.monitor : &d->session->monitor,
+                d->now_us, &strip);
     strip_draw(&strip, self->cells, rect);
 
     /* The name gets a margin of one column, and leaves a blank before the verdict. */
     const int end = strip.count > 1 ? strip.item[strip.count - 1].col : rect.cols;
     if (strip.item[0].cols == 0)
-        draw_text_cut(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.data);
+        draw_text_truncated(self->cells, rect, 0, 1, end - 2, STYLE_TITLE, name.data);
 }
 
 /* ---- the sentence ---- */
@@ -329,35 +336,35 @@ void status_draw_world(const struct scene *self, struct rect rect) {
  * whether it did.  A scenario's own pause is left out, since its pane counts that down. */
 static bool describe_long_wait(const struct dashboard *d, struct text *out) {
     struct session_wait wait;
-    if (d->playhead->past || !d->view->header.subject->runs_in_real_time ||
-        !session_wait(d->session, &wait) || wait.is_planned)
+    if (d->playhead->is_past || !d->view->header.subject->runs_in_real_time ||
+        !session_wait(d->session, &wait) || wait.is_scheduled)
         return false;
 
     const int64_t waited_us = d->now_us - wait.since_us;
     if (waited_us < waiting_notice_us() && !wait.is_urgent)
         return false;
 
-    waiting_describe(wait.what, waited_us,
+    waiting_describe(wait.description, waited_us,
                      wait.until_us == TIME_NEVER ? TIME_NEVER : wait.until_us - wait.since_us, out);
     return true;
 }
 
 /* Appends which keys to press for this remedy, as in "; h heals the network" or "; 4 s resumes D",
  * where the digit selects the node.  Repairs are offered only where the user can act. */
-static void add_remedy(const struct dashboard *d, enum remedy remedy, struct text *out) {
-    if (remedy == REMEDY_ASK_WHY && !d->view->header.subject->is_polled)
+static void add_advice(const struct dashboard *d, enum advice advice, struct text *out) {
+    if (advice == ADVICE_EXPLAIN && !d->view->header.subject->is_polled)
         text_add(out, "; y explains why");
-    if (remedy == REMEDY_NONE || remedy == REMEDY_ASK_WHY)
+    if (advice == ADVICE_NONE || advice == ADVICE_EXPLAIN)
         return;
-    if (d->playhead->past || dashboard_why_not_act(d) != NULL)
+    if (d->playhead->is_past || dashboard_readonly_reason(d) != NULL)
         return;
 
-    if (remedy == REMEDY_HEAL) {
+    if (advice == ADVICE_HEAL) {
         text_add(out, "; h heals the network");
         return;
     }
 
-    if (remedy == REMEDY_REVIVE) {
+    if (advice == ADVICE_REVIVE) {
         if (targets_revive(d) != NODE_NONE)
             text_addf(out, "; r revives %s", node_name(targets_revive(d)));
         return;
@@ -366,13 +373,13 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
     /* The nodes that the remedy applies to: the paused ones (live but not awake), or those whose
      * disk hangs or is full. */
     const struct state *state = d->view->state;
-    const bool resumes = remedy == REMEDY_RESUME;
+    const bool resumes = advice == ADVICE_RESUME;
     const struct node_set faulty =
-        resumes ? set_minus(state_live(state), state_awake(state)) : state_stuck_disks(state);
+        resumes ? set_minus(state_live(state), state_running(state)) : state_stuck_disks(state);
     const char *action = resumes ? "s resumes" : "f repairs";
 
     /* Prefer the leader, then the selected node, then one whose vote counts. */
-    const struct node_set voters = set_and(faulty, state_voters(state));
+    const struct node_set voters = set_intersect(faulty, state_voters(state));
     uint8_t node = state_leader(state, d->now_us);
     if (node == NODE_NONE || !set_has(faulty, node))
         node = d->selected;
@@ -388,62 +395,63 @@ static void add_remedy(const struct dashboard *d, enum remedy remedy, struct tex
 /* Adds the sentence that explains the moment shown, and returns its style.  That is the first
  * that applies of: the end of the run, a node's recent error, a hint for the author of a
  * program, and a summary of who leads with its remedy. */
-static enum style explain(const struct dashboard *d, struct text *out) {
+static enum style describe_situation(const struct dashboard *d, struct text *out) {
     enum { ERROR_SHOWN_US = 3000000 };
     static const enum style styles[] = {
-        [SITUATION_CALM] = STYLE_PLAIN, [SITUATION_WARN] = STYLE_WARN, [SITUATION_BAD] = STYLE_BAD
+        [SITUATION_OK] = STYLE_PLAIN, [SITUATION_WARN] = STYLE_WARN, [SITUATION_BAD] = STYLE_BAD
     };
     const struct view *view = d->view;
 
-    if (d->ended && set_is_empty(state_live(view->state))) {
+    if (d->has_ended && set_is_empty(state_live(view->state))) {
         text_add(out, "the run is over");
         return STYLE_PLAIN;
     }
 
     /* The selected node's own error is preferred to the last one of any program. */
     if (view->error[0] != '\0' && time_minus(d->now_us, view->error_us) <= ERROR_SHOWN_US) {
-        const char *own = view->reported[d->selected].error;
-        text_addf(out, "%s", own[0] != '\0' ? own : view->error);
+        const char *node_error = view->reported[d->selected].error;
+        text_addf(out, "%s", node_error[0] != '\0' ? node_error : view->error);
         return STYLE_BAD;
     }
 
-    if (d->live && view->header.subject->speaks_node_protocol &&
+    if (d->is_live && view->header.subject->speaks_node_protocol &&
         state_leader(view->state, d->now_us) == NODE_NONE &&
         monitor_hint(&d->session->monitor, out))
         return STYLE_WARN;
 
-    struct synopsis summary, other;
+    struct situation summary, other;
     situation_summarize(view->state, d->now_us, &summary);
     /* Only an alarm may compete with the text of a lesson. */
-    if (summary.tone != SITUATION_BAD && lesson_pane_explains(d))
+    if (summary.severity != SITUATION_BAD && lesson_pane_explains(d))
         return STYLE_PLAIN;
 
     /* Two worlds are shown side by side only on the main page (dashboard_is_home()). */
-    if (d->second != NULL && dashboard_is_home(d)) {
+    if (d->comparison != NULL && dashboard_is_home(d)) {
         /* Speak of the world that is worse off, or that has no leader yet. */
-        const struct state *state = second_run_view(d->second, d->now_us)->state;
-        situation_summarize(state, second_run_time_us(d->second, d->now_us), &other);
+        const struct state *state = comparison_view(d->comparison, d->now_us)->state;
+        situation_summarize(state, comparison_time_us(d->comparison, d->now_us), &other);
 
         const bool elects = state_leader(state, d->now_us) == NODE_NONE &&
                             state_leader(view->state, d->now_us) != NODE_NONE;
         /* Tones rise from calm to bad. */
-        const bool second = other.tone > summary.tone || (other.tone == summary.tone && elects);
+        const bool second =
+            other.severity > summary.severity || (other.severity == summary.severity && elects);
         if (second)
             summary = other;
 
-        second_run_label(d->second, second ? RUN_SECOND : RUN_FIRST, out);
+        comparison_label(d->comparison, second ? COMPARISON_SECOND : COMPARISON_FIRST, out);
         text_add(out, ": ");
     }
 
-    text_add(out, summary.says);
+    text_add(out, summary.text);
 
     /* The footer offers the keys, too, so the remedy is not worth an ellipsis. */
-    struct text remedy = text_local(40);
-    add_remedy(d, summary.remedy, &remedy);
-    if (text_columns(out->data) + text_columns(remedy.data) <= d->cols - 2)
-        text_add(out, remedy.data);
+    struct text advice = text_local(40);
+    add_advice(d, summary.advice, &advice);
+    if (text_columns(out->data) + text_columns(advice.data) <= d->cols - 2)
+        text_add(out, advice.data);
 
-    return styles[summary.tone];
+    return styles[summary.severity];
 }
 
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells) {
@@ -455,11 +463,11 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     const bool has_no_clock =
         layout->title.rows == 0 || (name_cols > 0 && d->cols < name_cols + TITLE_REST_COLS);
     if (has_no_clock) {
-        if (d->playhead->past)
-            strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->playing ? "▸" : "‖",
-                      d->live ? "PAST" : "REPLAY");
-        else if (d->ended || d->paused)
-            strip_add(&strip, 19, STYLE_WARN, d->ended ? "over" : "‖ STOPPED");
+        if (d->playhead->is_past)
+            strip_add(&strip, 19, STYLE_WARN, "%s %s", d->playhead->is_playing ? "▸" : "‖",
+                      d->is_live ? "PAST" : "REPLAY");
+        else if (d->has_ended || d->is_paused)
+            strip_add(&strip, 19, STYLE_WARN, d->has_ended ? "over" : "‖ STOPPED");
     }
 
     const struct subject_tui *tui = subject_tui_of(d->view->header.subject);
@@ -481,14 +489,15 @@ void status_draw(struct dashboard *d, const struct layout *layout, struct cells 
     else if (describe_long_wait(d, &sentence))
         style = STYLE_WARN;
     else
-        style = explain(d, &sentence);
+        style = describe_situation(d, &sentence);
 
-    const bool bad_news =
+    const bool has_warning =
         style != STYLE_PLAIN || state_leader(d->view->state, d->now_us) == NODE_NONE;
-    const bool answers = d->answer[0] != '\0' && (d->answer_bad || !d->answer_echo || !bad_news);
-    if (answers)
-        style = d->answer_bad ? STYLE_ERROR : STYLE_TITLE;
+    const bool shows_message =
+        d->status_message[0] != '\0' && (d->status_is_error || !d->status_is_echo || !has_warning);
+    if (shows_message)
+        style = d->status_is_error ? STYLE_ERROR : STYLE_TITLE;
 
     draw_lines(cells, layout->message, 0, style,
-               touch_hint(answers ? d->answer : sentence.data).data);
+               touch_hint(shows_message ? d->status_message : sentence.data).data);
 }

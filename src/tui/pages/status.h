@@ -11,4 +11,4 @@ void status_draw_title(struct dashboard *d, const struct layout *layout, struct 
 /* Draws the status row and the row of the answer. */
 void status_draw(struct dashboard *d, const struct layout *layout, struct cells *cells);
 /* Draws in one row which of two worlds this is, and whether it is safe. */
-void status_draw_world(const struct scene *self, struct rect rect);
+void status_draw_cluster(const struct scene *self, struct rect rect);

@@ -36,7 +36,7 @@ static int64_t span_for(const struct dashboard *d, int64_t end_us) {
     static const int steps_s[] = { 10, 20, 30, 60, 120, 180, 300, 600, 1200, 1800, 3600 };
     int64_t span_us = 0;
     /* A recording that is fully read grows no more.  The span is never 0, even for an empty run. */
-    if (!d->live && !d->reading)
+    if (!d->is_live && !d->is_loading)
         return time_max(end_us, 1);
 
     for (size_t i = 0; span_us < time_max(end_us, 1); i++)
@@ -57,12 +57,12 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     if (layout->timeline.rows == 0)
         return;
 
-    const int64_t first_us = history_from_us(&d->playhead->history);
+    const int64_t first_us = history_earliest_us(&d->playhead->history);
     const int64_t now_us = d->now_us;
     const int64_t end_us = dashboard_newest_us(d);
     /* The line lies between a margin of one column and the label on the right. */
     const struct rect rect = { layout->timeline.row, 1, 1, layout->timeline.cols - 1 - LABEL_COLS };
-    int forgotten = 0, playhead = 0;
+    int dropped_cols = 0, playhead = 0;
     line.rect = rect;
     line.span_us = span_for(d, end_us);
 
@@ -76,7 +76,7 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
             playhead_find_mark(&d->playhead->marks, from_us, to_us + (col == rect.cols - 1));
         const enum health health = playhead_find_health(&so_far, from_us, to_us);
         if (to_us <= first_us)
-            cells_put(cells, rect, 0, forgotten++, U'─', STYLE_DIM);
+            cells_put(cells, rect, 0, dropped_cols++, U'─', STYLE_DIM);
         else if (mark != MARK_COUNT)
             cells_put(cells, rect, 0, col, marks[mark].rune, marks[mark].style);
         else if (health == HEALTH_SPLIT_BRAIN) /* in ASCII, a block would look like the line */
@@ -91,15 +91,15 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
             playhead = col;
     }
 
-    /* `forgotten` counts the columns of dropped history, at the left end.  They are labelled if
+    /* `dropped_cols` counts the columns of dropped history, at the left end.  They are labelled if
      * one of them stays visible on each side of the word. */
-    if (forgotten > (int)sizeof " forgotten ")
+    if (dropped_cols > (int)sizeof " forgotten ")
         cells_text(cells, rect, 0, 1, STYLE_DIM, " forgotten ");
 
-    if (d->playhead->past)
-        cells_mark(cells, rect, 0, playhead, 1, true);
+    if (d->playhead->is_past)
+        cells_set_reverse(cells, rect, 0, playhead, 1, true);
 
-    /* Make the columns up to the run's end clickable; a click calls timeline_go() with `col`. */
+    /* Make the columns up to the run's end clickable; a click calls timeline_seek() with `col`. */
     for (int col = 0; col < rect.cols && timeline_us(col) <= end_us; col++)
         cells_rect_click(cells, (struct rect){ rect.row, 1 + col, 1, 1 }, CLICK_TIME,
                          (uint32_t)col);
@@ -108,17 +108,17 @@ void timeline_draw(struct dashboard *d, const struct layout *layout, struct cell
     cells_rect_click(cells, (struct rect){ rect.row, 0, 1, 1 }, CLICK_TIME, 0);
 
     const uint32_t read_permille = d->session->engine.read_permille;
-    struct short_text label = words_duration(line.span_us);
-    if (d->reading)
+    struct short_text label = compact_duration(line.span_us);
+    if (d->is_loading)
         label = short_format(read_permille == 0 ? "reading" : "%u%% read", read_permille / 10);
     draw_text_right(cells, layout->timeline, 0, layout->timeline.cols - 1, STYLE_DIM, label.data);
 }
 
-void timeline_go(struct dashboard *d, uint32_t column) {
+void timeline_seek(struct dashboard *d, uint32_t column) {
     const int64_t to_us = timeline_us((int)column + 1);
-    d->playhead->playing = false;
-    playhead_to_mark(d->playhead, timeline_us((int)column), to_us);
+    d->playhead->is_playing = false;
+    playhead_seek_mark(d->playhead, timeline_us((int)column), to_us);
     /* Tell the user if the column's last instant has been dropped, and show the new moment. */
-    answer_if_forgotten(d, to_us - 1);
+    status_message_if_dropped(d, to_us - 1);
     dashboard_update_view(d);
 }

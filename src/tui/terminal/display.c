@@ -69,29 +69,29 @@ static struct {
 /* Translates a style of this theme into the attributes and the colour pair of curses.  Each
  * style has a pair of its own, so no change of theme can use them up. */
 static void define_style(enum style style, enum theme theme) {
-    const struct theme_look look = theme_look(theme, depth, style);
+    const struct theme_attrs attrs = theme_attrs(theme, depth, style);
     struct rendition rendition = { A_NORMAL, 0 };
 
-    if (look.attributes & THEME_BOLD)
+    if (attrs.attributes & THEME_BOLD)
         rendition.attributes |= A_BOLD;
-    if (look.attributes & THEME_DIM)
+    if (attrs.attributes & THEME_DIM)
         rendition.attributes |= A_DIM;
-    if (look.attributes & THEME_REVERSE)
+    if (attrs.attributes & THEME_REVERSE)
         rendition.attributes |= A_REVERSE;
-    if (look.attributes & THEME_UNDERLINE)
+    if (attrs.attributes & THEME_UNDERLINE)
         rendition.attributes |= A_UNDERLINE;
 
     /* Pair 0 is fixed to the terminal's default colours, so those of the styles begin at 1. */
-    if (look.fg != THEME_DEFAULT || look.bg != THEME_DEFAULT) {
+    if (attrs.fg != THEME_DEFAULT || attrs.bg != THEME_DEFAULT) {
         rendition.colour_pair = (short)(1 + style);
-        init_pair(rendition.colour_pair, look.fg, look.bg);
+        init_pair(rendition.colour_pair, attrs.fg, attrs.bg);
     }
 
     renditions[style] = rendition;
 }
 
 /* Empties the screen and assumes nothing about what the terminal shows. */
-static void start_afresh(const struct cells *cells, enum theme theme) {
+static void reset_screen(const struct cells *cells, enum theme theme) {
     resize_term(terminal_rows, terminal_cols);
     for (int style = 0; style < STYLE_COUNT; style++)
         define_style((enum style)style, theme);
@@ -156,15 +156,15 @@ static void draw_row(const struct cell *cells, int row, int cols, enum pass pass
     if (memcmp(cells, last, (size_t)cols * sizeof *cells) == 0)
         return;
 
-    bool follows_foreign = false;
+    bool after_uncertain = false;
     for (int col = 0; col < cols; col++) {
         /* The terminal may disagree about the width of foreign text.  That must not shift the rest
          * of the row. */
-        const bool is_foreign = cell_is_foreign(&cells[col]);
-        if (follows_foreign && !is_foreign)
+        const bool is_uncertain = cell_has_uncertain_width(&cells[col]);
+        if (after_uncertain && !is_uncertain)
             anchor_cursor(row);
 
-        follows_foreign = is_foreign;
+        after_uncertain = is_uncertain;
 
         if (memcmp(&cells[col], &last[col], sizeof *cells) == 0)
             continue;
@@ -178,7 +178,7 @@ static void draw_row(const struct cell *cells, int row, int cols, enum pass pass
     /* After foreign text at the row's end the cursor's place is uncertain.  So it is if terminfo
      * says that the last column wraps at once: most terminals that call themselves `ansi` do not
      * wrap as early as that. */
-    if (follows_foreign || terminfo_wraps_at_once())
+    if (after_uncertain || terminfo_wraps_immediately())
         anchor_cursor(row);
 }
 
@@ -204,7 +204,7 @@ bool display_draw(const struct cells *cells, enum theme theme) {
 
     const bool same_size = cells->rows == last_frame.rows && cells->cols == last_frame.cols;
     if (!last_frame.is_valid || !same_size || theme != last_frame.theme)
-        start_afresh(cells, theme);
+        reset_screen(cells, theme);
 
     /* Plain cells go first, for switching colours off and on takes more bytes than moving twice. */
     draw_pass(cells, PLAIN_CELLS);
@@ -297,11 +297,11 @@ void display_resume(void) {
 
     /* After SIGSTOP the screen was never given back, but others have written on it. */
     output_queue_clear();
-    if (tty_is_taken())
+    if (tty_is_raw())
         output_queue_add(sequences.leave);
     output_queue_add(sequences.enter);
 
-    tty_take();
+    tty_enter_raw();
     keyboard_resume();
     display_redraw();
 }
@@ -328,7 +328,7 @@ bool display_wait(int ms) {
     /* Without a terminal no key can end the wait, so it is kept short. */
     if (!has_terminal && (ms < 0 || ms > WAIT_MS_MAX))
         ms = WAIT_MS_MAX;
-    const bool is_simulated = !has_terminal && clock_is_still();
+    const bool is_simulated = !has_terminal && clock_is_manual();
 
     enum { KEYS, OUTPUT, SIGNALS };
     /* poll() ignores an entry whose descriptor is -1. */
@@ -340,7 +340,7 @@ bool display_wait(int ms) {
     const bool polled = poll(wait, COUNT_OF(wait), is_simulated ? 0 : ms) >= 0;
     ENSURE(polled || errno == EINTR);
     if (is_simulated)
-        clock_pass(ms * US_PER_MS);
+        clock_advance(ms * US_PER_MS);
 
     if (polled && wait[OUTPUT].revents != 0)
         output_queue_send(tty_output_fd());

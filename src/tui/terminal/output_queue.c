@@ -83,7 +83,7 @@ void output_queue_clear(void) {
     is_waiting = false;
 }
 
-bool output_queue_take(char *string, size_t size) {
+bool output_queue_drain(char *string, size_t size) {
     const ssize_t count = pread(fileno(file), string, size, sent_bytes);
     const bool fits = count >= 0 && (size_t)count < size;
     string[fits ? count : 0] = '\0';
@@ -95,17 +95,17 @@ bool output_queue_take(char *string, size_t size) {
 void output_queue_send(int fd) {
     char chunk[CHUNK_BYTES];
     const ssize_t count = pread(fileno(file), chunk, sizeof chunk, sent_bytes);
-    const ssize_t taken = count > 0 ? write(fd, chunk, (size_t)count) : count;
-    if (taken < 0) {
+    const ssize_t written = count > 0 ? write(fd, chunk, (size_t)count) : count;
+    if (written < 0) {
         is_waiting = errno == EAGAIN || errno == EINTR;
         if (!is_waiting)
             output_queue_clear();
         return;
     }
 
-    sent_bytes += taken;
+    sent_bytes += written;
     /* After a full chunk the file may hold more. */
-    is_waiting = taken < count || count == CHUNK_BYTES;
+    is_waiting = written < count || count == CHUNK_BYTES;
     /* Start the file over now and then, or it would grow with every frame. */
     if (!is_waiting && sent_bytes >= REWIND_BYTES)
         output_queue_clear();

@@ -24,7 +24,7 @@ void output_queue_add(const char *bytes);
 /* Drops all that has not been sent. */
 void output_queue_clear(void);
 /* Empties the queue into a string instead of the terminal.  False: `size` bytes are too few. */
-bool output_queue_take(char *string, size_t size);
+bool output_queue_drain(char *string, size_t size);
 
 /* Calls write() on `fd` at most once, so that signals are seen even where that can block.  If the
  * terminal is gone, the bytes are dropped: reading a key will report it. */

@@ -101,24 +101,24 @@ struct display_signals signal_pipe_take(void) {
             signals.continued = true;
         else if (number == SIGWINCH)
             signals.resized = true;
-        else if (signals.ending == 0)
-            signals.ending = number;
+        else if (signals.terminating == 0)
+            signals.terminating = number;
     }
 
     return signals;
 }
 
 void signal_pipe_stop_process(void) {
-    struct sigaction standard = { .sa_handler = SIG_DFL }, ours;
+    struct sigaction standard = { .sa_handler = SIG_DFL }, saved_action;
     sigset_t stop, mask;
     sigemptyset(&standard.sa_mask);
     sigemptyset(&stop);
     sigaddset(&stop, SIGTSTP);
 
-    sigaction(SIGTSTP, &standard, &ours);
+    sigaction(SIGTSTP, &standard, &saved_action);
     pthread_sigmask(SIG_UNBLOCK, &stop, &mask);
     raise(SIGTSTP);
 
     pthread_sigmask(SIG_SETMASK, &mask, NULL);
-    sigaction(SIGTSTP, &ours, NULL);
+    sigaction(SIGTSTP, &saved_action, NULL);
 }

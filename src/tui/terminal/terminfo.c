@@ -45,7 +45,7 @@ static void queue_capability(const char *capability) {
         return;
 
     static char bytes[256];
-    expansion = text_in(bytes, sizeof bytes);
+    expansion = text_init(bytes, sizeof bytes);
     /* The 1 is the number of lines affected, which only scales the delays. */
     tputs(capability, 1, add_to_expansion);
     output_queue_add(bytes);
@@ -56,7 +56,7 @@ static void queue_capability(const char *capability) {
  * comes before the colours are started, or entering again would reset the user's palette. */
 static bool record_sequences(struct terminfo_sequences *sequences) {
     /* A terminal that moves its cursor with ESC [ is taken to know the other ECMA-48 modes. */
-    const bool follows_ecma_48 = text_starts(cursor_address, "\033[");
+    const bool follows_ecma_48 = text_starts_with(cursor_address, "\033[");
 
     /* Switch on the modes for keys and the mouse, and hide the cursor: that is part of entering. */
     keyboard_open();
@@ -64,7 +64,7 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     refresh();
     if (follows_ecma_48)
         output_queue_add(MODES_ON);
-    if (!output_queue_take(sequences->enter, sizeof sequences->enter))
+    if (!output_queue_drain(sequences->enter, sizeof sequences->enter))
         return false;
 
     if (follows_ecma_48)
@@ -74,7 +74,7 @@ static bool record_sequences(struct terminfo_sequences *sequences) {
     endwin();
     if (exit_ca_mode == NULL)
         queue_capability(clear_screen); /* it has no alternate screen */
-    if (!output_queue_take(sequences->leave, sizeof sequences->leave))
+    if (!output_queue_drain(sequences->leave, sizeof sequences->leave))
         return false;
 
     refresh(); /* from now on curses takes the screen for its own */
@@ -136,7 +136,7 @@ enum depth terminfo_start_colours(int pairs) {
     return COLORS == 256 ? DEPTH_256 : DEPTH_8;
 }
 
-bool terminfo_wraps_at_once(void) {
+bool terminfo_wraps_immediately(void) {
     return auto_right_margin && !eat_newline_glitch;
 }
 

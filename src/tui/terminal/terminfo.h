@@ -23,7 +23,7 @@ void terminfo_close(void);
  * be used.  Other than with DEPTH_MONO there are `pairs` colour pairs, numbered from 1. */
 enum depth terminfo_start_colours(int pairs);
 /* Does terminfo say that writing in the last column takes the cursor to the next row at once? */
-bool terminfo_wraps_at_once(void);
+bool terminfo_wraps_immediately(void);
 /* Queues what curses takes for granted when it clears a screen of so many rows: that no attribute
  * is on, and that all of them scroll. */
 void terminfo_queue_reset(int rows);

@@ -19,7 +19,7 @@ enum { LEAVE_TIMEOUT_MS = 1000 };
 static int output_fd = -1; /* stdout, opened again */
 static struct termios saved_modes;
 static const char *leave_bytes;
-static volatile sig_atomic_t is_taken;
+static volatile sig_atomic_t is_raw;
 
 /* ---- opening and closing ---- */
 
@@ -69,7 +69,7 @@ static void set_modes(const struct termios *modes) {
         continue;
 }
 
-void tty_take(void) {
+void tty_enter_raw(void) {
     struct termios raw = saved_modes;
     raw.c_iflag &= ~(tcflag_t)(ICRNL | IXON); /* Enter stays \r; Ctrl-S does not stop the screen */
     raw.c_oflag &= ~(tcflag_t)OPOST;          /* curses moves straight down with \n */
@@ -80,11 +80,11 @@ void tty_take(void) {
     raw.c_cc[VTIME] = 0;
 
     set_modes(&raw);
-    is_taken = 1;
+    is_raw = 1;
 }
 
-bool tty_is_taken(void) {
-    return is_taken;
+bool tty_is_raw(void) {
+    return is_raw;
 }
 
 /* Writes the sequence that gives the screen back; its first escape character ends any sequence
@@ -115,10 +115,10 @@ static void write_leave_sequence(void) {
 }
 
 void tty_restore(void) {
-    if (!is_taken)
+    if (!is_raw)
         return;
 
-    is_taken = 0;
+    is_raw = 0;
 
     const int saved_errno = errno;
     sigset_t output, mask;

@@ -11,12 +11,12 @@ bool tty_open(const char *leave_sequence);
 void tty_close(void);
 
 /* Switches to raw keys and raw output.  In the background, this stops the process until `fg`. */
-void tty_take(void);
+void tty_enter_raw(void);
 /* Gives the terminal back as it was, if it is taken.  This is async-signal-safe, and returns within
  * about two seconds. */
 void tty_restore(void);
-/* True from tty_take() until the terminal is restored. */
-bool tty_is_taken(void);
+/* True from tty_enter_raw() until the terminal is restored. */
+bool tty_is_raw(void);
 
 /* The descriptor for output.  It is non-blocking wherever the terminal can be opened again. */
 int tty_output_fd(void);

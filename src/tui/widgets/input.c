@@ -89,6 +89,6 @@ const struct key input_keys[] = {
       "Home End ^B ^F ^A ^E" },
     { "Backspace", edit, .help = "delete a character (also Delete); ^W a word, ^U the line",
       "Delete ^H ^D ^W ^U" },
-    { "Esc", edit, "cancel", "cancel", .also = "^G", .rank = 9, KEY_PINNED },
+    { "Esc", edit, "cancel", "cancel", .aliases = "^G", .rank = 9, KEY_PINNED },
     { 0 },
 };

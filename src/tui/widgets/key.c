@@ -9,7 +9,7 @@
 #include "tui/terminal/keycodes.h"
 
 int key_codes(const struct key *key, int out[KEY_CODES_MAX]) {
-    const char *const names[] = { key->label, key->also };
+    const char *const names[] = { key->label, key->aliases };
     int count = 0;
     for (int i = 0; i < 2 && names[i] != NULL; i++) {
         for (const char *at = names[i]; *at != '\0'; at += *at == ' ') {
@@ -67,7 +67,7 @@ bool key_to_node(struct dashboard *d, uint8_t *node) {
         /* The keys 1 to 9 are the nodes 0 to 8, and the key 0 is node 9. */
         to = (d->key - '0' + 9) % 10;
     if (to >= nodes)
-        return answer_refuse(d, "there is no such node");
+        return status_message_error(d, "there is no such node");
 
     *node = (uint8_t)to;
     return true;

@@ -27,12 +27,12 @@ static void scroll(struct dashboard *d) {
 
 static const struct key scroll_keys[] = {
     { "Up Down", scroll, "scroll", "scroll (also PgUp, PgDn, Home, End)",
-      .also = KEYS_SCROLL_ALSO },
+      .aliases = KEYS_SCROLL_ALIASES },
     { 0 },
 };
 
 static const struct key dialog_keys[] = {
-    { "Esc", page_close, "cancel", .also = "^G", .rank = 9, KEY_PINNED },
+    { "Esc", page_close, "cancel", .aliases = "^G", .rank = 9, KEY_PINNED },
     { 0 },
 };
 
@@ -52,9 +52,9 @@ static bool has_code(const struct key *key, int code) {
  * typed, keys of one character are left out, because they are text. */
 static int collect(const struct page_set *set, const struct page *page, enum key_scope scope,
                    const struct key *out[KEYS_MAX]) {
-    const bool shared = scope == KEYS_OWN_AND_SHARED;
+    const bool shared = scope == KEYS_PAGE_AND_SHARED;
     const bool full = shared && page->kind == PAGE_FULL, typing = page->kind == PAGE_INPUT;
-    const unsigned absent = display_can_quit() ? 0u : KEY_LEAVES;
+    const unsigned absent = display_can_quit() ? 0u : KEY_NEEDS_SHELL;
     const struct key *const tables[] = {
         page->keys,
         page->fill != NULL ? scroll_keys : NULL,
@@ -76,8 +76,8 @@ static int collect(const struct page_set *set, const struct page *page, enum key
 
     /* Of the keys for faults that work through a sheet or dialog, it offers the pinned ones. */
     for (const struct key *key = set->full_keys; key->label != NULL; key++) {
-        const unsigned wanted = KEY_ACTS | KEY_PINNED;
-        if (!shared || !page->yields_to_faults || (key->flags & wanted) != wanted)
+        const unsigned required = KEY_CHANGES_CLUSTER | KEY_PINNED;
+        if (!shared || !page->passes_fault_keys || (key->flags & required) != required)
             continue;
         REQUIRE(count < KEYS_MAX);
         out[count++] = key;
@@ -96,7 +96,7 @@ static int collect(const struct page_set *set, const struct page *page, enum key
 
 int keymap_of_page(const struct page_set *set, const struct page *page,
                    const struct key *out[KEYS_MAX]) {
-    const int count = collect(set, page, KEYS_OWN_AND_SHARED, out);
+    const int count = collect(set, page, KEYS_PAGE_AND_SHARED, out);
     for (int i = 1; i < count; i++) { /* a stable sort, which qsort() is not */
         const struct key *key = out[i];
         int at = i;
@@ -110,8 +110,8 @@ int keymap_of_page(const struct page_set *set, const struct page *page,
 
 int keymap_in_manual(const struct page_set *set, const struct page *page,
                      const struct key *out[KEYS_MAX]) {
-    const int all =
-        page == set->pages[0] ? keymap_of_page(set, page, out) : collect(set, page, KEYS_OWN, out);
+    const int all = page == set->pages[0] ? keymap_of_page(set, page, out)
+                                          : collect(set, page, KEYS_PAGE_ONLY, out);
     int count = 0;
 
     for (int i = 0; i < all; i++) {
@@ -137,16 +137,17 @@ const struct key *keymap_find_on(const struct dashboard *d, const struct page *p
 
 const struct key *keymap_find(const struct dashboard *d, int code) {
     const struct page *page = page_on_top(d);
-    const struct key *key = keymap_find_on(d, page, KEYS_OWN_AND_SHARED, code);
+    const struct key *key = keymap_find_on(d, page, KEYS_PAGE_AND_SHARED, code);
     const bool closes = page->kind == PAGE_SHEET && page->key.label != NULL;
     return key == NULL && closes && has_code(&page->key, code) ? &page->key : key;
 }
 
 /* Returns whether a condition of a key holds now. */
-static bool holds(const struct dashboard *d, enum key_when when) {
+static bool is_met(const struct dashboard *d, enum key_condition when) {
     const struct state *state = d->view->state;
     const struct state_node *node = dashboard_selected(d);
-    const bool past = d->playhead->past, has_clock = !past && dashboard_why_not_act(d) == NULL;
+    const bool past = d->playhead->is_past,
+               has_clock = !past && dashboard_readonly_reason(d) == NULL;
 
     switch (when) {
     case IF_ALWAYS:
@@ -156,9 +157,9 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_PAST:
         return past;
     case IF_PAST_PLAYING:
-        return past && d->playhead->playing;
-    case IF_PAST_HELD:
-        return past && !d->playhead->playing;
+        return past && d->playhead->is_playing;
+    case IF_PAST_STOPPED:
+        return past && !d->playhead->is_playing;
     case IF_BUILTIN:
         return state->subject->has_known_rules;
     case IF_STDERR:
@@ -174,66 +175,69 @@ static bool holds(const struct dashboard *d, enum key_when when) {
     case IF_PROCESSES:
         return state->subject->runs_command;
     case IF_CAN_RESTART:
-        return d->live && !d->readonly;
+        return d->is_live && !d->is_readonly;
     case IF_CAN_COMPARE:
-        return d->live || !state->subject->runs_in_real_time;
+        return d->is_live || !state->subject->runs_in_real_time;
     case IF_CAN_SET_SPEED:
         return past || !state->subject->runs_in_real_time;
     case IF_CAN_PAUSE:
-        return has_clock && !d->paused;
+        return has_clock && !d->is_paused;
     case IF_CAN_RESUME:
-        return has_clock && d->paused && !d->lesson.holds;
+        return has_clock && d->is_paused && !d->lesson.has_paused_clock;
     case IF_CAN_STEP:
         /* A step needs a simulated clock that stands still.  If a lesson holds it, the step is
          * offered only where the lesson's page waits for the key ".". */
         return has_clock && !state->subject->runs_in_real_time &&
-               (d->lesson.holds ? player_page_has_key(&d->session->player, ".") : d->paused);
+               (d->lesson.has_paused_clock ? runner_page_has_key(&d->session->runner, ".")
+                                           : d->is_paused);
     case IF_LEADER:
         return targets_leader(d) != NODE_NONE || pending_would_wait(d);
     case IF_CUT:
         return state_needs_heal(state);
     case IF_NODE_RUNS:
-        return node->live && !node->frozen;
+        return node->live && !node->paused_by_command;
     case IF_ANY_DOWN:
         return targets_revive(d) != NODE_NONE;
     case IF_NODE_PAUSED:
-        return node->live && node->frozen;
+        return node->live && node->paused_by_command;
     }
 
     UNREACHABLE();
 }
 
-int keymap_if_useful(const struct dashboard *d, const struct key *key) {
+int keymap_footer_code(const struct dashboard *d, const struct key *key) {
     const struct page *page = page_on_top(d);
     int codes[KEY_CODES_MAX];
-    if (!holds(d, key->works) || !holds(d, key->when) || (key->useful != NULL && !key->useful(d)))
+    if (!is_met(d, key->available) || !is_met(d, key->when) ||
+        (key->is_useful != NULL && !key->is_useful(d)))
         return CODE_NONE;
     /* Faults strike the present, so they are not offered beside a picture of the past. */
-    if ((key->flags & KEY_ACTS) != 0 && (d->playhead->past || dashboard_why_not_act(d) != NULL))
+    if ((key->flags & KEY_CHANGES_CLUSTER) != 0 &&
+        (d->playhead->is_past || dashboard_readonly_reason(d) != NULL))
         return CODE_NONE;
 
     const int count = key_codes(key, codes);
     for (int i = 0; i < count; i++) {
         /* A page's own row hides others with its code, unless that row is conditional. */
-        const struct key *own = keymap_find_on(d, page, KEYS_OWN, codes[i]);
-        if (own == NULL || own == key || own->useful != NULL || own->when != IF_ALWAYS)
+        const struct key *page_key = keymap_find_on(d, page, KEYS_PAGE_ONLY, codes[i]);
+        if (page_key == NULL || page_key == key || page_key->is_useful != NULL ||
+            page_key->when != IF_ALWAYS)
             return codes[i];
     }
 
     return CODE_NONE;
 }
 
-bool keymap_is_explained(const struct dashboard *d, const struct page *page,
-                         const struct key *key) {
-    if (key->help == NULL || !holds(d, key->works))
+bool keymap_is_in_help(const struct dashboard *d, const struct page *page, const struct key *key) {
+    if (key->help == NULL || !is_met(d, key->available))
         return false;
-    if ((key->flags & KEY_ACTS) != 0 && dashboard_why_not_act(d) != NULL)
+    if ((key->flags & KEY_CHANGES_CLUSTER) != 0 && dashboard_readonly_reason(d) != NULL)
         return false;
 
     int codes[KEY_CODES_MAX];
     for (int i = key_codes(key, codes); i-- > 0;) {
-        const struct key *own = keymap_find_on(d, page, KEYS_OWN, codes[i]);
-        if (own == NULL || own == key || own->help == NULL)
+        const struct key *page_key = keymap_find_on(d, page, KEYS_PAGE_ONLY, codes[i]);
+        if (page_key == NULL || page_key == key || page_key->help == NULL)
             return true;
     }
     return false;

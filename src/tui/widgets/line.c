@@ -17,7 +17,7 @@ void line_set(struct line *self, const char *text) {
 
 void line_replace(struct line *self, int from, const char *text, size_t length) {
     const int end = from + (int)length, behind = self->length - self->cursor;
-    if (end + behind >= TYPED_BYTES)
+    if (end + behind >= PROMPT_LINE_BYTES)
         return;
 
     memmove(self->text + end, self->text + self->cursor, (size_t)behind + 1);
@@ -39,6 +39,6 @@ int line_draw(const struct line *self, char glyph, int error_at, struct rect rec
     }
 
     /* The cursor is one cell in reverse video. */
-    cells_mark(cells, rect, 0, 2 + self->cursor - first, 1, true);
+    cells_set_reverse(cells, rect, 0, 2 + self->cursor - first, 1, true);
     return first;
 }

@@ -8,11 +8,11 @@
 #include "core/base/text.h"
 #include "tui/model/dashboard.h"
 
-static struct sheet_state sheets[ON_TOP_MAX + 1];
+static struct sheet_state sheets[OVERLAYS_MAX + 1];
 
 struct sheet_state *page_sheet_state(const struct dashboard *d, const struct page *page) {
     int level = 0;
-    while (level < d->on_top_count && d->on_top[level] != page)
+    while (level < d->overlay_count && d->overlay[level] != page)
         level++;
     return &sheets[level];
 }
@@ -38,7 +38,7 @@ const struct page *page_full(const struct dashboard *d) {
 }
 
 const struct page *page_on_top(const struct dashboard *d) {
-    return d->on_top_count > 0 ? d->on_top[d->on_top_count - 1] : page_full(d);
+    return d->overlay_count > 0 ? d->overlay[d->overlay_count - 1] : page_full(d);
 }
 
 void page_open(struct dashboard *d, const struct page *page) {
@@ -48,22 +48,22 @@ void page_open(struct dashboard *d, const struct page *page) {
         return;
     }
 
-    REQUIRE(d->on_top_count < ON_TOP_MAX);
-    d->on_top[d->on_top_count++] = page;
+    REQUIRE(d->overlay_count < OVERLAYS_MAX);
+    d->overlay[d->overlay_count++] = page;
     page_sheet_state(d, page)->top_max = NOT_DRAWN;
 }
 
 void page_close(struct dashboard *d) {
-    if (d->on_top_count == 0)
+    if (d->overlay_count == 0)
         return;
-    const struct page *page = d->on_top[--d->on_top_count];
-    sheets[d->on_top_count] = (struct sheet_state){ 0 };
+    const struct page *page = d->overlay[--d->overlay_count];
+    sheets[d->overlay_count] = (struct sheet_state){ 0 };
     if (page->close != NULL)
         page->close();
 }
 
-void page_home(struct dashboard *d) {
-    while (d->on_top_count > 0)
+void page_close_overlays(struct dashboard *d) {
+    while (d->overlay_count > 0)
         page_close(d);
 }
 
@@ -73,7 +73,7 @@ bool page_open_named(struct dashboard *d, const char *name) {
         if (page->name == NULL || strcmp(page->name, name) != 0)
             continue;
         if (page->kind != PAGE_FULL)
-            page_home(d);
+            page_close_overlays(d);
         if (page->kind == PAGE_FULL || page->open == NULL || page->open(d))
             page_open(d, page);
 

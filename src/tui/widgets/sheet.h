@@ -17,7 +17,7 @@ struct sheet {
     struct rect outer;      /* with its frame */
     int margin, label_cols; /* columns left of the labels, and for them */
     bool shrinks;           /* it is no higher than its lines need */
-    bool follows;           /* it shows its end until it is scrolled up */
+    bool follows_end;       /* it shows its end until it is scrolled up */
     const char *highlight;  /* text to mark wherever it occurs; NULL: none */
     struct short_text note; /* for the upper right corner; "": which lines are shown */
     int row;                /* of the next line; add 1 for an empty line */

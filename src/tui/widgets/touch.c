@@ -19,7 +19,7 @@ bool touch_is_on(void) {
 static bool is_key_word(const char *word, size_t length, bool follows_number) {
     static const char *const words[] = { "Enter", "Esc", "Space", "Tab", "press", "Press" };
     for (size_t i = 0; i < COUNT_OF(words); i++) {
-        if (length == strlen(words[i]) && text_starts(word, words[i]))
+        if (length == strlen(words[i]) && text_starts_with(word, words[i]))
             return true;
     }
 
@@ -32,17 +32,17 @@ static bool is_key_word(const char *word, size_t length, bool follows_number) {
 
 /* Returns whether the text from `at` up to `end` names a key. */
 static bool names_key(const char *at, const char *end) {
-    static const char between[] = " ,.;:()";
+    static const char separators[] = " ,.;:()";
     bool follows_number = false;
 
     /* A comma or full stop that stands alone is a key, too. */
     for (const char *sign = at; sign + 1 < end; sign++) {
-        if (text_starts(sign, " , ") || text_starts(sign, " . "))
+        if (text_starts_with(sign, " , ") || text_starts_with(sign, " . "))
             return true;
     }
 
-    for (at += strspn(at, between); at < end; at += strspn(at, between)) {
-        const size_t length = strcspn(at, between);
+    for (at += strspn(at, separators); at < end; at += strspn(at, separators)) {
+        const size_t length = strcspn(at, separators);
         if (is_key_word(at, length, follows_number))
             return true;
 
@@ -53,7 +53,7 @@ static bool names_key(const char *at, const char *end) {
     return false;
 }
 
-void touch_drop_asides(const char *text, struct text *out) {
+void touch_drop_parentheticals(const char *text, struct text *out) {
     for (const char *at = text; *at != '\0';) {
         /* The blanks before the parentheses go with them. */
         const char *open = at + strspn(at, " ");
@@ -79,7 +79,7 @@ static const char *end_of_clause(const char *at) {
 
 void touch_drop_keys(const char *text, struct text *out) {
     struct text plain = text_local(HINT_BYTES);
-    touch_drop_asides(text, &plain);
+    touch_drop_parentheticals(text, &plain);
 
     const char *at = end_of_clause(plain.data);
     text_add_n(out, plain.data, (size_t)(at - plain.data));
@@ -95,7 +95,7 @@ void touch_drop_keys(const char *text, struct text *out) {
 
 struct hint touch_hint(const char *text) {
     struct hint hint;
-    struct text out = text_in(hint.data, sizeof hint.data);
+    struct text out = text_init(hint.data, sizeof hint.data);
     if (touch_is_on())
         touch_drop_keys(text, &out);
     else

@@ -7,19 +7,19 @@
 #include <string.h>
 
 static struct {
-    bool votes;        /* it needs a majority */
-    bool terms;        /* it reports its term */
-    bool leases;       /* it reports a lease with each heartbeat */
-    bool names_leader; /* it reports whom it follows */
-    bool stubborn;     /* as a leader it ignores most heartbeats of a better one */
-    bool quiet;        /* its timers are long, so that its trace has long gaps */
-    bool forgets;      /* it stores nothing */
-    bool credulous;    /* it follows whomever it votes for */
-    bool crashes;      /* it exits in its third term as a leader */
+    bool votes;                 /* it needs a majority */
+    bool terms;                 /* it reports its term */
+    bool leases;                /* it reports a lease with each heartbeat */
+    bool names_leader;          /* it reports whom it follows */
+    bool ignores_better_leader; /* as a leader it ignores most heartbeats of a better one */
+    bool has_long_timers;       /* its timers are long, so that its trace has long gaps */
+    bool stores_nothing;        /* it stores nothing */
+    bool follows_its_vote;      /* it follows whomever it votes for */
+    bool crashes;               /* it exits in its third term as a leader */
 } style;
 
 static char name, leader, vote = '-';
-static int nodes, term, patience_ms;
+static int nodes, term, election_timeout_ms;
 static unsigned voters;
 static const char *role = "follower";
 
@@ -30,7 +30,7 @@ static const char *after(const char *line, const char *key) {
 }
 
 /* to: a name, or 0 for all others. */
-static void post(const char *type, char to) {
+static void send_message(const char *type, char to) {
     for (char node = 'A'; node < 'A' + nodes; node++) {
         if (node != name && (to == 0 || to == node))
             printf("{\"dest\":\"%c\",\"body\":{\"type\":\"%s\",\"n\":%d}}\n", node, type, term);
@@ -38,7 +38,7 @@ static void post(const char *type, char to) {
 }
 
 static void store(void) {
-    if (!style.forgets)
+    if (!style.stores_nothing)
         printf("{\"dest\":\"ringleader\",\"body\":{\"type\":\"store\",\"value\":[%d,\"%c\"]}}\n",
                term, vote);
 }
@@ -51,7 +51,7 @@ static void write_state(int wake_in_ms) {
     if (style.names_leader)
         printf(",\"leader\":%s", leader == 0 ? "null" : (char[]){ '"', leader, '"', 0 });
     if (style.leases && leader == name && wake_in_ms > 0)
-        printf(",\"lease_ms\":%d", style.quiet ? 700 : 250);
+        printf(",\"lease_ms\":%d", style.has_long_timers ? 700 : 250);
     if (wake_in_ms > 0)
         printf(",\"wake_in_ms\":%d", wake_in_ms);
     puts("}}");
@@ -66,14 +66,14 @@ static int lead(void) {
 
     role = "leader";
     leader = name;
-    post("beat", 0);
-    return style.quiet ? 900 : 100;
+    send_message("beat", 0);
+    return style.has_long_timers ? 900 : 100;
 }
 
-static int follow(char whom) {
+static int follow(char new_leader) {
     role = "follower";
-    leader = whom;
-    return patience_ms;
+    leader = new_leader;
+    return election_timeout_ms;
 }
 
 static int on_wake(void) {
@@ -89,22 +89,22 @@ static int on_wake(void) {
     role = "candidate";
     leader = 0;
     voters = 1u << (name - 'A');
-    post("ask", 0);
-    return patience_ms;
+    send_message("ask", 0);
+    return election_timeout_ms;
 }
 
-static int on_message(const char *type, char from, int its_term) {
-    if (leader == name && style.stubborn && patience_ms % 4 != 0)
+static int on_message(const char *type, char from, int message_term) {
+    if (leader == name && style.ignores_better_leader && election_timeout_ms % 4 != 0)
         return 0;
 
     int wake_in_ms = 0;
-    if (its_term > term) {
-        term = its_term;
+    if (message_term > term) {
+        term = message_term;
         vote = '-';
         store();
         wake_in_ms = follow(0);
     }
-    if (its_term < term)
+    if (message_term < term)
         return 0;
 
     if (strncmp(type, "beat", 4) == 0 && (leader != name || from < name))
@@ -112,8 +112,8 @@ static int on_message(const char *type, char from, int its_term) {
     if (strncmp(type, "ask", 3) == 0 && (vote == '-' || vote == from)) {
         vote = from;
         store();
-        post("vote", from);
-        return follow(style.credulous ? from : leader);
+        send_message("vote", from);
+        return follow(style.follows_its_vote ? from : leader);
     }
     if (strncmp(type, "vote", 4) == 0 && strcmp(role, "candidate") == 0) {
         voters |= 1u << (from - 'A');
@@ -129,7 +129,7 @@ static int on_line(const char *line) {
         name = *after(line, "\"node_id\":\"");
         nodes = (int)(strcspn(after(line, "\"node_ids\":["), "]") + 1) / 4;
         (void)sscanf(after(line, "\"stored\":"), "[%d,\"%c\"", &term, &vote);
-        return patience_ms;
+        return election_timeout_ms;
     }
     if (strncmp(type, "wake", 4) == 0 || strncmp(type, "stand", 5) == 0)
         return on_wake();
@@ -142,21 +142,21 @@ static bool one_in(int count) {
     return rand() % count == 0;
 }
 
-int main(int count, char **words) {
-    srand(count > 1 ? (unsigned)atoi(words[1]) : 0);
+int main(int count, char **argv) {
+    srand(count > 1 ? (unsigned)atoi(argv[1]) : 0);
     style.votes = one_in(2);
     style.terms = style.votes ? !one_in(8) : one_in(2);
     style.leases = one_in(4);
     style.names_leader = !one_in(5);
-    style.stubborn = one_in(6);
-    style.quiet = one_in(5);
-    style.forgets = one_in(6);
-    style.credulous = one_in(10);
+    style.ignores_better_leader = one_in(6);
+    style.has_long_timers = one_in(5);
+    style.stores_nothing = one_in(6);
+    style.follows_its_vote = one_in(10);
     style.crashes = one_in(20);
 
     for (char line[2000]; fgets(line, sizeof line, stdin) != NULL;) {
         const int chance = (int)(strtoul(after(line, "\"seed\":"), NULL, 10) % 250);
-        patience_ms = (style.quiet ? 1000 : 250) + chance;
+        election_timeout_ms = (style.has_long_timers ? 1000 : 250) + chance;
         write_state(on_line(line));
     }
     return 0;

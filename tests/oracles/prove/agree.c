@@ -98,49 +98,56 @@ static const char *const large_rings[] = {
 
 /* ---- the three answers ---- */
 
-struct answer {
+struct search_result {
     const char *name;
     uint64_t states;
     bool is_stopped;        /* at the limit of states */
     bool is_partial;        /* it has not followed all moves */
     enum property violated; /* PROPERTY_COUNT: none */
-    int recovery_ticks;     /* PLAIN_NEVER: a leader may never come */
+    int recovery_ticks;     /* REFERENCE_NEVER: a leader may never come */
     struct decisions decisions;
 };
 
-static const enum plain_fault fault_of[BOUND_COUNT] = {
-    [BOUND_KILLS] = PLAIN_KILL,  [BOUND_PAUSES] = PLAIN_PAUSE,
-    [BOUND_LOSSES] = PLAIN_LOSS, [BOUND_DUPLICATES] = PLAIN_DUPLICATE,
-    [BOUND_LATE] = PLAIN_LATE,   [BOUND_PARTITIONS] = PLAIN_PARTITION,
-    [BOUND_CUTS] = PLAIN_CUT,    [BOUND_RESIGNS] = PLAIN_RESIGN,
+static const enum reference_fault fault_of[BOUND_COUNT] = {
+    [BOUND_KILLS] = REFERENCE_KILL,  [BOUND_PAUSES] = REFERENCE_PAUSE,
+    [BOUND_LOSSES] = REFERENCE_LOSS, [BOUND_DUPLICATES] = REFERENCE_DUPLICATE,
+    [BOUND_LATE] = REFERENCE_LATE,   [BOUND_PARTITIONS] = REFERENCE_PARTITION,
+    [BOUND_CUTS] = REFERENCE_CUT,    [BOUND_RESIGNS] = REFERENCE_RESIGN,
 };
-static const enum property safety[] = { PROPERTY_S1, PROPERTY_S2, PROPERTY_S3, PROPERTY_S4,
-                                        PROPERTY_S5, PROPERTY_S6, PROPERTY_S8 };
+static const enum property safety[] = { PROPERTY_ELECTION_SAFETY,
+                                        PROPERTY_SINGLE_LEADER,
+                                        PROPERTY_VOTE_AND_TERM,
+                                        PROPERTY_QUORUM_CERTIFICATE,
+                                        PROPERTY_LEASE_WITHIN_VOTES,
+                                        PROPERTY_KNOWN_LEADER,
+                                        PROPERTY_FENCING };
 
 static uint64_t states_max;
-static struct explore_config asked;
+static struct explore_config checker_config;
 static struct decisions collected;
 
 static void limit_states(uint64_t usual) {
-    const char *wanted = getenv("AGREE_STATES");
-    states_max = wanted != NULL ? strtoull(wanted, NULL, 10) : usual;
+    const char *expected = getenv("AGREE_STATES");
+    states_max = expected != NULL ? strtoull(expected, NULL, 10) : usual;
 }
 
 static struct decision decision_after(const struct explore_state *state, int ticks) {
     struct decision decision = { 0 };
-    const struct elect *all[PLAIN_NODES_MAX];
-    const int64_t then_us = state->now_us + ticks * asked.tick_us;
+    const struct elect *all[REFERENCE_NODES_MAX];
+    const int64_t then_us = state->now_us + ticks * checker_config.tick_us;
     for (int k = 0; k < BOUND_COUNT; k++)
-        decision.left[fault_of[k]] = state->left[k];
-    for (uint8_t i = 0; i < asked.elect.nodes; i++)
+        decision.left[fault_of[k]] = state->faults_left[k];
+    for (uint8_t i = 0; i < checker_config.elect.nodes; i++)
         all[i] = &state->node[i].elect;
-    for (uint8_t i = 0; i < asked.elect.nodes; i++) {
+    for (uint8_t i = 0; i < checker_config.elect.nodes; i++) {
         const struct explore_node *node = &state->node[i];
-        decision.node[i].status = node->life == LIFE_UP ? ' ' : node->life == LIFE_DOWN ? 'x' : '~';
+        decision.node[i].status = node->status == EXPLORE_NODE_UP     ? ' '
+                                  : node->status == EXPLORE_NODE_DOWN ? 'x'
+                                                                      : '~';
         decision.node[i].blocked = (uint8_t)state->blocked[i].bits;
         decision.node[i].is_member = set_has(state->active.members, i);
-        decision_describe(&decision, i, all, &asked.elect, node_clock_local(&node->clock, then_us),
-                          asked.unit_us);
+        decision_describe(&decision, i, all, &checker_config.elect,
+                          node_clock_local(&node->clock, then_us), checker_config.unit_us);
     }
     return decision;
 }
@@ -154,40 +161,44 @@ static enum expansion collect(void *context, const uint8_t *packed, size_t bytes
                               struct successors *out) {
     struct explore_state state;
     struct move moves[MOVES_MAX];
-    unpack_state(packed, bytes, &asked, &state);
-    for (int k = explore_moves(&state, moves); k-- > 0;) {
+    unpack_state(packed, bytes, &checker_config, &state);
+    for (int k = explore_enabled_moves(&state, moves); k-- > 0;) {
         for (int ticks = 0; is_tick(moves[k]) && ticks < moves[k].a; ticks++)
             decisions_add(&collected, decision_after(&state, ticks));
     }
-    return election_model(&asked).expand(context, packed, bytes, alone, out);
+    return election_model(&checker_config).expand(context, packed, bytes, alone, out);
 }
 
-static struct answer ask_check(const char *name, const char *options, unsigned reductions) {
+static struct search_result run_model_checker(const char *name, const char *options,
+                                              unsigned reductions) {
     static struct explore_result result;
     const struct search_limits limits = { .jobs = 1,
                                           .states_max = states_max,
-                                          .memory_max = 1 << 30 };
-    REQUIRE(configure(&asked, options, reductions) && explore_run(&asked, &limits, &result));
-    const bool is_endless = result.violated && (result.path.loop >= 0 || result.path.race);
-    struct answer answer = {
+                                          .memory_max_bytes = 1 << 30 };
+    REQUIRE(configure(&checker_config, options, reductions) &&
+            explore_run(&checker_config, &limits, &result));
+    const bool is_endless =
+        result.violated && (result.path.loop_start >= 0 || result.path.has_unbounded_terms);
+    struct search_result search_result = {
         .name = name,
         .states = result.stats.states,
         .is_stopped = !result.violated && result.stats.limit != LIMIT_NONE,
-        .is_partial = result.stats.beyond_terms + result.stats.overflows > 0,
+        .is_partial = result.stats.beyond_term_bound + result.stats.overflows > 0,
         .violated = result.violated ? result.path.violation.property : PROPERTY_COUNT,
-        .recovery_ticks = is_endless ? PLAIN_NEVER : result.liveness.ticks_max,
+        .recovery_ticks = is_endless ? REFERENCE_NEVER : result.liveness.ticks_max,
     };
-    if (answer.is_stopped || (result.violated && answer.violated != PROPERTY_L1))
-        return answer;
+    if (search_result.is_stopped ||
+        (result.violated && search_result.violated != PROPERTY_RECOVERY))
+        return search_result;
 
-    asked.liveness = false;
-    struct model model = election_model(&asked);
+    checker_config.checks_liveness = false;
+    struct model model = election_model(&checker_config);
     model.expand = collect;
     collected = (struct decisions){ 0 };
     search_close(search_run(&model, &limits, &result.stats));
-    answer.is_stopped = result.stats.limit != LIMIT_NONE;
-    answer.decisions = collected;
-    return answer;
+    search_result.is_stopped = result.stats.limit != LIMIT_NONE;
+    search_result.decisions = collected;
+    return search_result;
 }
 
 static void to_units(int64_t *time_us) {
@@ -196,62 +207,65 @@ static void to_units(int64_t *time_us) {
 }
 
 /* What `--set start=any` stands for is not documented in detail, so the plain search is told. */
-static void begin_anywhere(uint64_t start, struct elect nodes[]) {
-    for (struct elect *e = nodes; e < nodes + asked.elect.nodes; e++) {
-        explore_any_state(&asked, &start, e);
+static void set_arbitrary_start(uint64_t start, struct elect nodes[]) {
+    for (struct elect *e = nodes; e < nodes + checker_config.elect.nodes; e++) {
+        explore_set_arbitrary_state(&checker_config, &start, e);
         to_units(&e->vote_until_us), to_units(&e->candidate_since_us);
     }
 }
 
-static struct plain_question plain_question(void) {
-    struct plain_question question = { .config = asked.elect,
-                                       .tick = (int)(asked.tick_us / asked.unit_us),
-                                       .hop_ticks = asked.ticks.hop,
-                                       .drift = asked.drift,
-                                       .channel = asked.channel,
-                                       .between_ticks = asked.between_ticks,
-                                       .liveness = asked.liveness,
-                                       .states_max = 4 * states_max,
-                                       .begin_with = asked.any ? begin_anywhere : NULL };
-    question.starts = explore_starts(&asked) >> (asked.drift ? asked.elect.nodes : 0);
-#define X(symbol, field, word, help) to_units(&question.config.timers.field);
+static struct reference_query reference_query(void) {
+    struct reference_query query = { .config = checker_config.elect,
+                                     .tick = (int)(checker_config.tick_us / checker_config.unit_us),
+                                     .hop_ticks = checker_config.ticks.hop,
+                                     .drift = checker_config.has_drift,
+                                     .channel = checker_config.channel,
+                                     .between_ticks = checker_config.faults_between_ticks,
+                                     .liveness = checker_config.checks_liveness,
+                                     .states_max = 4 * states_max,
+                                     .init_nodes = checker_config.has_arbitrary_start
+                                                       ? set_arbitrary_start
+                                                       : NULL };
+    query.starts = explore_initial_state_count(&checker_config) >>
+                   (checker_config.has_drift ? checker_config.elect.nodes : 0);
+#define X(symbol, field, word, help) to_units(&query.config.timers.field);
     TIMERS(X)
 #undef X
-    to_units(&question.config.timers.ring_us);
+    to_units(&query.config.timers.ring_us);
     for (int k = 0; k < BOUND_COUNT; k++)
-        question.faults[fault_of[k]] = asked.bound[k];
+        query.faults[fault_of[k]] = checker_config.bound[k];
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
-        if (asked.properties >> safety[k] & 1 &&
-            property_applies(safety[k], &subject_builtin, asked.elect.policy))
-            question.judged |= 1u << atoi(property_code(safety[k]) + 1);
+        if (checker_config.properties >> safety[k] & 1 &&
+            property_applies(safety[k], &subject_builtin, checker_config.elect.policy))
+            query.checked |= 1u << atoi(property_code(safety[k]) + 1);
     }
-    return question;
+    return query;
 }
 
-static struct answer ask_plain(const char *options) {
-    REQUIRE(configure(&asked, options, 0));
-    const struct plain_question question = plain_question();
-    const struct plain_answer plain = plain_search(&question);
-    struct answer answer = { "the plain search",
-                             plain.states,
-                             plain.is_stopped && !plain.violated,
-                             plain.is_stopped || plain.beyond > 0,
-                             PROPERTY_COUNT,
-                             plain.recovery_ticks,
-                             plain.decisions };
+static struct search_result run_reference(const char *options) {
+    REQUIRE(configure(&checker_config, options, 0));
+    const struct reference_query query = reference_query();
+    const struct reference_result plain = reference_search(&query);
+    struct search_result search_result = { "the plain search",
+                                           plain.states,
+                                           plain.is_stopped && !plain.violated,
+                                           plain.is_stopped || plain.moves_beyond_term_max > 0,
+                                           PROPERTY_COUNT,
+                                           plain.recovery_ticks,
+                                           plain.decisions };
     for (size_t k = 0; k < COUNT_OF(safety); k++) {
         if (plain.violated == atoi(property_code(safety[k]) + 1))
-            answer.violated = safety[k];
+            search_result.violated = safety[k];
     }
-    return answer;
+    return search_result;
 }
 
 /* ---- comparing them ---- */
 
 static int tests, failures;
 
-static void claim(bool holds, const char *format, ...) __attribute__((format(printf, 2, 3)));
-static void claim(bool holds, const char *format, ...) {
+static void tap_check(bool holds, const char *format, ...) __attribute__((format(printf, 2, 3)));
+static void tap_check(bool holds, const char *format, ...) {
     va_list arguments;
     va_start(arguments, format);
     printf("%s %d - ", holds ? "ok" : "not ok", ++tests);
@@ -261,11 +275,12 @@ static void claim(bool holds, const char *format, ...) {
     failures += !holds;
 }
 
-static bool is_unsafe(const struct answer *answer) {
-    return answer->violated != PROPERTY_COUNT && answer->violated != PROPERTY_L1;
+static bool is_unsafe(const struct search_result *search_result) {
+    return search_result->violated != PROPERTY_COUNT &&
+           search_result->violated != PROPERTY_RECOVERY;
 }
 
-static void print_answer(const struct answer *self) {
+static void print_result(const struct search_result *self) {
     printf("# %s: %s%s, %" PRIu64 " states, %zu decisions, recovery %d\n", self->name,
            self->is_stopped                   ? "stopped"
            : self->violated == PROPERTY_COUNT ? "holds"
@@ -275,7 +290,7 @@ static void print_answer(const struct answer *self) {
 }
 
 /* Does `other` find all that `self` finds? */
-static bool is_within(const struct answer *self, const struct answer *other) {
+static bool is_subset(const struct search_result *self, const struct search_result *other) {
     if (is_unsafe(self) || is_unsafe(other))
         return is_unsafe(other);
     int missing = 0;
@@ -290,11 +305,11 @@ static bool is_within(const struct answer *self, const struct answer *other) {
 
 /* With broken rules, `unused acks` may reach a plan that no behaviour has (seed 997).  That hides
  * no violation. */
-static void forget_plans(struct answer *self) {
+static void clear_plans(struct search_result *self) {
     struct decisions all = self->decisions;
     self->decisions = (struct decisions){ 0 };
     for (size_t k = 0; k < all.count; k++) {
-        for (int i = 0; i < PLAIN_NODES_MAX; i++)
+        for (int i = 0; i < REFERENCE_NODES_MAX; i++)
             all.v[k].node[i].plan = (struct plan){ 0 };
         decisions_add(&self->decisions, all.v[k]);
     }
@@ -305,22 +320,22 @@ enum result { TOO_LARGE, DIFFER, AGREE };
 
 struct outcome {
     enum result kind;
-    bool is_plain_stopped;
+    bool is_reference_stopped;
     enum property violated;
 };
 
-static bool prints_answers;
+static bool prints_results;
 
 static struct outcome compare(const char *options, bool allows_more_plans) {
-    struct answer full = ask_check("no reductions", options, 1 << REDUCE_TERMS);
+    struct search_result full = run_model_checker("no reductions", options, 1 << REDUCE_TERMS);
     if (full.is_stopped) {
         free(full.decisions.v);
         return (struct outcome){ .kind = TOO_LARGE };
     }
-    struct answer plain = ask_plain(options);
+    struct search_result plain = run_reference(options);
     /* a reduction may put off the move that violates, and a random walk may have found it */
     states_max *= 64;
-    struct answer reduced = ask_check("all reductions", options, REDUCE_ALL);
+    struct search_result reduced = run_model_checker("all reductions", options, REDUCE_ALL);
     states_max /= 64;
 
     /* Of several violated properties, each search may meet another one first.  Where terms rise
@@ -328,22 +343,23 @@ static struct outcome compare(const char *options, bool allows_more_plans) {
      * recovery, but does not know what L1 allows. */
     bool agree = !reduced.is_stopped &&
                  (reduced.violated == PROPERTY_COUNT) == (full.violated == PROPERTY_COUNT);
-    agree &= is_within(&full, &reduced);
-    agree &= reduced.is_partial || is_within(&plain, &reduced);
+    agree &= is_subset(&full, &reduced);
+    agree &= reduced.is_partial || is_subset(&plain, &reduced);
     if (allows_more_plans)
-        forget_plans(&reduced), forget_plans(&full), forget_plans(&plain);
-    agree &= is_within(&reduced, &full);
-    agree &= plain.is_partial || is_within(&reduced, &plain);
-    if (!agree || prints_answers)
-        print_answer(&reduced), print_answer(&full), print_answer(&plain);
+        clear_plans(&reduced), clear_plans(&full), clear_plans(&plain);
+    agree &= is_subset(&reduced, &full);
+    agree &= plain.is_partial || is_subset(&reduced, &plain);
+    if (!agree || prints_results)
+        print_result(&reduced), print_result(&full), print_result(&plain);
     free(reduced.decisions.v), free(full.decisions.v), free(plain.decisions.v);
     return (struct outcome){ agree ? AGREE : DIFFER, plain.is_stopped, reduced.violated };
 }
 
 static void compare_small(const char *options) {
     const struct outcome outcome = compare(options, false);
-    const bool is_large = outcome.kind == TOO_LARGE || outcome.is_plain_stopped;
-    claim(outcome.kind == AGREE && !is_large, "%s%s", options, is_large ? ": too many states" : "");
+    const bool is_large = outcome.kind == TOO_LARGE || outcome.is_reference_stopped;
+    tap_check(outcome.kind == AGREE && !is_large, "%s%s", options,
+              is_large ? ": too many states" : "");
 }
 
 /* Pauses and late messages have the most states: the sample has no two of them. */
@@ -379,12 +395,13 @@ static struct outcome compare_random_election(uint64_t seed) {
         if (is_between_ticks(seed))
             text_add(&options, " --set between-ticks");
         add_random_flaws(&rng, &options);
-        if (!configure(&asked, options.data, 0) || explore_starts(&asked) > states_max)
+        if (!configure(&checker_config, options.data, 0) ||
+            explore_initial_state_count(&checker_config) > states_max)
             continue;
         const struct outcome outcome = compare(options.data, true);
         if (outcome.kind == TOO_LARGE)
             continue;
-        claim(outcome.kind == AGREE, "seed %" PRIu64 ": %s", seed, options.data);
+        tap_check(outcome.kind == AGREE, "seed %" PRIu64 ": %s", seed, options.data);
         return outcome;
     }
 }
@@ -394,15 +411,15 @@ static void compare_random_elections(uint64_t first, uint64_t last) {
     limit_states(4000);
     for (uint64_t seed = first; seed <= last; seed++)
         verdicts[compare_random_election(seed).violated]++;
-    struct text told = text_local(200);
+    struct text reported = text_local(200);
     for (int k = 0; k < PROPERTY_COUNT; k++) {
         if (verdicts[k] > 0)
-            text_addf(&told, ", %" PRIu64 " break %s", verdicts[k], property_code(k));
+            text_addf(&reported, ", %" PRIu64 " break %s", verdicts[k], property_code(k));
         kinds += verdicts[k] > 0;
     }
-    const uint64_t count = last - first + 1, holding = verdicts[PROPERTY_COUNT];
-    claim(count < 100 || (holding > count / 4 && holding < count * 3 / 4 && kinds >= 5),
-          "the verdicts are mixed: %" PRIu64 " hold%s", holding, told.data);
+    const uint64_t count = last - first + 1, passing = verdicts[PROPERTY_COUNT];
+    tap_check(count < 100 || (passing > count / 4 && passing < count * 3 / 4 && kinds >= 5),
+              "the verdicts are mixed: %" PRIu64 " hold%s", passing, reported.data);
 }
 
 /* ---- small searches, depth first ---- */
@@ -418,7 +435,7 @@ static struct {
     } slot[SLOTS];
 } seen;
 
-static void forget_all(void) {
+static void clear_seen(void) {
     seen.number++;
     seen.states = 0;
 }
@@ -444,7 +461,7 @@ static bool is_new(const uint8_t *packed, size_t bytes, int mark) {
 }
 
 /* The moves of a state, and where they lead. */
-struct ways {
+struct transitions {
     int count; /* 0: one of them violates something */
     struct move move[MOVES_MAX];
     const uint8_t *to[MOVES_MAX];
@@ -453,17 +470,18 @@ struct ways {
 };
 
 /* The caller frees them. */
-static struct ways *ways_from(struct explore_config *config, const uint8_t *packed, size_t bytes) {
+static struct transitions *transitions_from(struct explore_config *config, const uint8_t *packed,
+                                            size_t bytes) {
     static struct explore_state state;
     static struct successor next[MOVES_MAX];
     static uint8_t space[MOVES_MAX * PACK_BYTES_MAX];
     struct successors out = { .next = next, .states = space };
     election_model(config).expand(config, packed, bytes, true, &out);
-    struct ways *self = malloc(sizeof *self + out.used);
+    struct transitions *self = malloc(sizeof *self + out.used);
     REQUIRE(self != NULL);
     unpack_state(packed, bytes, config, &state);
-    self->count = out.violation != 0 ? 0 : explore_moves(&state, self->move);
-    REQUIRE(out.violation != 0 || out.count == (size_t)self->count);
+    self->count = out.violation_rank != 0 ? 0 : explore_enabled_moves(&state, self->move);
+    REQUIRE(out.violation_rank != 0 || out.count == (size_t)self->count);
     const uint8_t *at = memcpy(self->space, space, out.used);
     for (int k = 0; k < self->count; at += next[k++].bytes)
         self->to[k] = at, self->bytes[k] = next[k].bytes;
@@ -473,38 +491,38 @@ static struct ways *ways_from(struct explore_config *config, const uint8_t *pack
 static size_t pack_start(uint32_t start, uint8_t packed[PACK_BYTES_MAX]) {
     struct successor first;
     struct successors out = { .next = &first, .states = packed };
-    election_model(&asked).start(&asked, start, &out);
+    election_model(&checker_config).initial_state(&checker_config, start, &out);
     return out.used;
 }
 
-static const char *given_ring; /* for all walks; NULL: each has its own */
+static const char *fixed_ring; /* for all walks; NULL: each has its own */
 
-/* Seeds `c`, and makes `asked` the given ring, or else one of three to five nodes with up to three
- * faults.  One in three of those has flaws. */
+/* Seeds `c`, and makes `checker_config` the given ring, or else one of three to five nodes with up
+ * to three faults.  One in three of those has flaws. */
 static void choose_large_ring(struct rng *c, uint64_t seed, char *options, size_t size) {
     rng_init(c, seed);
-    if (given_ring != NULL) {
-        snprintf(options, size, "%s", given_ring);
-        REQUIRE(configure(&asked, options, REDUCE_ALL));
-        asked.liveness = false;
+    if (fixed_ring != NULL) {
+        snprintf(options, size, "%s", fixed_ring);
+        REQUIRE(configure(&checker_config, options, REDUCE_ALL));
+        checker_config.checks_liveness = false;
         return;
     }
     do {
-        struct text text = text_in(options, size);
+        struct text text = text_init(options, size);
         const uint32_t tenths = rng_below(c, 10);
         add_random_ring(c, tenths < 6 ? 3 : tenths < 9 ? 4 : 5, 3, &text);
         if (is_between_ticks(seed))
             text_add(&text, " --set between-ticks");
         if (rng_below(c, 3) == 0)
             add_random_flaws(c, &text);
-    } while (!configure(&asked, options, REDUCE_ALL));
-    asked.liveness = false;
+    } while (!configure(&checker_config, options, REDUCE_ALL));
+    checker_config.checks_liveness = false;
 }
 
 /* ---- following a walk ---- */
 
 static struct {
-    struct plain_walk walk;
+    struct reference_walk walk;
     bool may_save_faults; /* that had no effect on the walk */
     int ticks_max;        /* how far it could be followed */
 } following;
@@ -524,20 +542,20 @@ static bool is_as_walked(const struct explore_state *state, int tick, int ticks)
 
 /* Has it only such faults as the walk has in this tick? */
 static bool is_near_walk(const struct explore_state *state, int tick) {
-    const struct plain_walk *walk = &following.walk;
-    const struct plain_hint *hint = &walk->hint[tick];
+    const struct reference_walk *walk = &following.walk;
+    const struct reference_hint *hint = &walk->hint[tick];
     /* the fate of an acknowledgement may be chosen when it is sent */
-    const int later = tick + (following.may_save_faults ? asked.ticks.hop : 0);
+    const int later = tick + (following.may_save_faults ? checker_config.ticks.hop : 0);
     for (int k = 0; k < BOUND_COUNT && later < walk->ticks; k++) {
-        if (state->left[k] < walk->decision[later].left[fault_of[k]])
+        if (state->faults_left[k] < walk->decision[later].left[fault_of[k]])
             return false;
     }
-    for (int i = 0; i < asked.elect.nodes; i++) {
-        const enum life life = state->node[i].life;
-        const unsigned alike = life == LIFE_UP     ? hint->up
-                               : life == LIFE_DOWN ? hint->down
-                                                   : hint->paused;
-        if ((alike >> i & 1) == 0 || (state->blocked[i].bits & ~hint->blocked[i]) != 0)
+    for (int i = 0; i < checker_config.elect.nodes; i++) {
+        const enum explore_node_status status = state->node[i].status;
+        const unsigned same_status = status == EXPLORE_NODE_UP     ? hint->up
+                                     : status == EXPLORE_NODE_DOWN ? hint->down
+                                                                   : hint->paused;
+        if ((same_status >> i & 1) == 0 || (state->blocked[i].bits & ~hint->blocked[i]) != 0)
             return false;
     }
     return true;
@@ -548,36 +566,37 @@ static bool is_near_walk(const struct explore_state *state, int tick) {
  * a limit. */
 static bool can_follow(const uint8_t *packed, size_t bytes, int tick) {
     static struct explore_state state;
-    const struct plain_walk *walk = &following.walk;
+    const struct reference_walk *walk = &following.walk;
     if (bytes == 0 || seen.states > states_max)
         return true;
     if (tick >= walk->ticks && !walk->violated)
         return true;
     if (tick > walk->ticks)
         return false;
-    unpack_state(packed, bytes, &asked, &state);
+    unpack_state(packed, bytes, &checker_config, &state);
     if (!is_near_walk(&state, tick) || !is_new(packed, bytes, tick))
         return false;
 
-    struct ways *ways = ways_from(&asked, packed, bytes);
+    struct transitions *transitions = transitions_from(&checker_config, packed, bytes);
     int ticks[MOVES_MAX]; /* that each move takes; -1: it leaves the walk */
-    for (int k = 0; k < ways->count; k++) {
-        ticks[k] = is_tick(ways->move[k]) ? ways->move[k].a : 0;
+    for (int k = 0; k < transitions->count; k++) {
+        ticks[k] = is_tick(transitions->move[k]) ? transitions->move[k].a : 0;
         if (!is_as_walked(&state, tick, ticks[k]))
             ticks[k] = -1;
     }
-    bool follows = ways->count == 0;
-    for (int k = 0; k < ways->count && !follows; k++)
-        follows = ticks[k] >= 0 && can_follow(ways->to[k], ways->bytes[k], tick + ticks[k]);
-    free(ways);
+    bool follows = transitions->count == 0;
+    for (int k = 0; k < transitions->count && !follows; k++)
+        follows =
+            ticks[k] >= 0 && can_follow(transitions->to[k], transitions->bytes[k], tick + ticks[k]);
+    free(transitions);
     return follows;
 }
 
 static bool can_follow_walk(bool may_save_faults) {
     following.may_save_faults = may_save_faults;
     following.ticks_max = 0;
-    forget_all();
-    for (uint32_t start = 0; start < explore_starts(&asked); start++) {
+    clear_seen();
+    for (uint32_t start = 0; start < explore_initial_state_count(&checker_config); start++) {
         uint8_t packed[PACK_BYTES_MAX];
         if (can_follow(packed, pack_start(start, packed), 0))
             return true;
@@ -589,8 +608,8 @@ static enum result follow_a_walk(uint64_t seed) {
     struct rng rng;
     char options[400];
     choose_large_ring(&rng, seed, options, sizeof options);
-    const struct plain_question question = plain_question();
-    plain_walk(&question, seed, &following.walk);
+    const struct reference_query query = reference_query();
+    reference_walk(&query, seed, &following.walk);
 
     /* the first try is much faster, and mostly enough */
     if (can_follow_walk(false) && seen.states <= states_max)
@@ -609,13 +628,14 @@ static enum result follow_a_walk(uint64_t seed) {
 
 static void follow_walks(const char *ring, uint64_t first, uint64_t last) {
     uint64_t results[AGREE + 1] = { 0 };
-    given_ring = ring;
+    fixed_ring = ring;
     limit_states(1000);
     for (uint64_t seed = first; seed <= last && results[DIFFER] < 5; seed++)
         results[follow_a_walk(seed)]++;
-    claim(results[DIFFER] == 0 && results[TOO_LARGE] <= results[AGREE] / 4,
-          "%s: check can follow %" PRIu64 " random walks; %" PRIu64 " more take too long to tell",
-          ring != NULL ? ring : "random rings", results[AGREE], results[TOO_LARGE]);
+    tap_check(results[DIFFER] == 0 && results[TOO_LARGE] <= results[AGREE] / 4,
+              "%s: check can follow %" PRIu64 " random walks; %" PRIu64
+              " more take too long to tell",
+              ring != NULL ? ring : "random rings", results[AGREE], results[TOO_LARGE]);
 }
 
 /* ---- the rest of a tick, in every order ----
@@ -631,8 +651,9 @@ static bool is_covered(const uint8_t *packed, size_t bytes) {
     for (int k = 0; k < BOUND_COUNT; k++) {
         struct explore_state state;
         uint8_t better[PACK_BYTES_MAX];
-        unpack_state(packed, bytes, &asked, &state);
-        if (state.left[k]++ < asked.bound[k] && is_covered(better, pack_state(&state, better)))
+        unpack_state(packed, bytes, &checker_config, &state);
+        if (state.faults_left[k]++ < checker_config.bound[k] &&
+            is_covered(better, pack_state(&state, better)))
             return true;
     }
     return false;
@@ -643,23 +664,23 @@ static bool finish_tick(struct explore_config *config, const uint8_t *packed, si
                         int mark, int *missed) {
     if (bytes == 0 || seen.states > states_max || !is_new(packed, bytes, mark))
         return false;
-    struct ways *ways = ways_from(config, packed, bytes);
-    bool violates = ways->count == 0;
-    for (int k = 0; k < ways->count && !violates; k++) {
-        if (is_tick(ways->move[k]))
+    struct transitions *transitions = transitions_from(config, packed, bytes);
+    bool violates = transitions->count == 0;
+    for (int k = 0; k < transitions->count && !violates; k++) {
+        if (is_tick(transitions->move[k]))
             *missed += !is_covered(packed, bytes);
         else
-            violates = finish_tick(config, ways->to[k], ways->bytes[k], mark, missed);
+            violates = finish_tick(config, transitions->to[k], transitions->bytes[k], mark, missed);
     }
-    free(ways);
+    free(transitions);
     return violates;
 }
 
 /* What `order of steps` loses from here, or NULL. */
 static const char *lost_from(struct explore_config *every, const uint8_t *packed, size_t bytes) {
     int missed = 0;
-    forget_all();
-    if (finish_tick(&asked, packed, bytes, SOME_ORDERS, &missed))
+    clear_seen();
+    if (finish_tick(&checker_config, packed, bytes, SOME_ORDERS, &missed))
         return NULL;
     if (finish_tick(every, packed, bytes, EVERY_ORDER, &missed))
         return "a violation";
@@ -669,7 +690,7 @@ static const char *lost_from(struct explore_config *every, const uint8_t *packed
 static void print_state(const uint8_t *packed, size_t bytes) {
     struct explore_state state;
     struct move moves[MOVES_MAX];
-    unpack_state(packed, bytes, &asked, &state);
+    unpack_state(packed, bytes, &checker_config, &state);
     printf("#  ");
     decision_print(decision_after(&state, 0), stdout);
     for (int k = 0; k < state.flight_count; k++) {
@@ -679,7 +700,7 @@ static void print_state(const uint8_t *packed, size_t bytes) {
                node_name(m->origin), m->term, short_set(m->votes).data);
     }
     printf("#   check tries (enum move_kind, a, b):");
-    for (int k = 0, count = explore_moves(&state, moves); k < count; k++)
+    for (int k = 0, count = explore_enabled_moves(&state, moves); k < count; k++)
         printf(" %d,%d,%d", moves[k].kind, moves[k].a, moves[k].b);
     printf("\n");
 }
@@ -691,14 +712,15 @@ static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
     char options[400];
     uint8_t packed[PACK_BYTES_MAX];
     choose_large_ring(&rng, seed, options, sizeof options);
-    struct explore_config every = asked;
+    struct explore_config every = checker_config;
     every.reductions &= ~(1u << REDUCE_ORDER);
-    size_t bytes = pack_start(rng_below(&rng, (uint32_t)explore_starts(&asked)), packed);
+    size_t bytes =
+        pack_start(rng_below(&rng, (uint32_t)explore_initial_state_count(&checker_config)), packed);
     const uint32_t steps_per_fault = 2u << rng_below(&rng, 4);
 
     for (int step = 0; step < 120 && bytes > 0; step++) {
-        struct ways *all = ways_from(&every, packed, bytes),
-                    *some = ways_from(&asked, packed, bytes);
+        struct transitions *all = transitions_from(&every, packed, bytes),
+                           *some = transitions_from(&checker_config, packed, bytes);
         const bool tries =
             some->count != all->count && (all->count == 0 || rng_below(&rng, 2) == 0);
         const char *lost = tries ? lost_from(&every, packed, bytes) : NULL;
@@ -726,14 +748,14 @@ static bool keeps_all_orders(uint64_t seed, uint64_t *tried) {
 
 static void try_orders(const char *ring, uint64_t first, uint64_t last) {
     uint64_t tried = 0, failed = 0;
-    given_ring = ring;
+    fixed_ring = ring;
     limit_states(300);
     for (uint64_t seed = first; seed <= last && failed < 5; seed++)
         failed += !keeps_all_orders(seed, &tried);
-    claim(failed == 0 && tried > 0,
-          "%s: from %" PRIu64
-          " states on random walks, every order ends its tick as some order of check does",
-          ring != NULL ? ring : "random rings", tried);
+    tap_check(failed == 0 && tried > 0,
+              "%s: from %" PRIu64
+              " states on random walks, every order ends its tick as some order of check does",
+              ring != NULL ? ring : "random rings", tried);
 }
 
 /* ---- what is compared ---- */
@@ -775,7 +797,7 @@ int main(int count, char **arguments) {
     } else if (is_range("AGREE_ORDERS", &first, &last)) {
         try_orders(arguments[1], first, last);
     } else if (count > 1) {
-        prints_answers = true;
+        prints_results = true;
         limit_states(2000000);
         for (int k = 1; k < count; k++)
             compare_small(arguments[k]);

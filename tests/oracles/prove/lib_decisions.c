@@ -34,26 +34,26 @@ void decisions_add(struct decisions *self, struct decision decision) {
 void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
                        const struct elect_config *config, int64_t now, int64_t unit) {
     const struct elect *e = all[i];
-    const uint8_t voted = e->hard_state.voted;
-    self->node[i].stands = e->role == ROLE_CANDIDATE ? '?' : '-';
+    const uint8_t voted = e->hard_state.voted_for;
+    self->node[i].vote_state = e->role == ROLE_CANDIDATE ? '?' : '-';
     if (self->node[i].status == 'x')
         return;
-    if (elect_leads(e, now)) {
-        self->node[i].stands = '*';
-        self->node[i].lasts = (uint8_t)((e->lease_us - now) / unit);
-    } else if (voted != i && elect_acknowledges(e, voted, now)) {
-        self->node[i].stands = (char)('A' + voted);
-        self->node[i].lasts = (uint8_t)((e->vote_until_us - now) / unit);
+    if (elect_is_leader(e, now)) {
+        self->node[i].vote_state = '*';
+        self->node[i].remaining = (uint8_t)((e->lease_until_us - now) / unit);
+    } else if (voted != i && elect_accepts_leader(e, voted, now)) {
+        self->node[i].vote_state = (char)('A' + voted);
+        self->node[i].remaining = (uint8_t)((e->vote_until_us - now) / unit);
     }
     if (self->node[i].status == '~')
         return;
 
     struct plan *plan = &self->node[i].plan;
     plan->acts_in = (uint8_t)((elect_role_deadline(e, config) - now) / unit);
-    plan->is_direct =
-        e->role == ROLE_FOLLOWER ? e->pre_vote_us != TIME_PAST : !set_is_empty(e->answers);
-    for (int k = 0; k < e->waiting_count && config->timers.hop_us == 0; k++) {
-        const uint8_t in = (uint8_t)((e->waiting[k].deadline_us - now) / unit);
+    plan->is_direct = e->role == ROLE_FOLLOWER ? e->last_pre_vote_us != TIME_PAST
+                                               : !set_is_empty(e->collected_votes);
+    for (int k = 0; k < e->pending_hop_count && config->timers.hop_us == 0; k++) {
+        const uint8_t in = (uint8_t)((e->pending_hops[k].deadline_us - now) / unit);
         if (plan->skips_in == 0 || in < plan->skips_in)
             plan->skips_in = in;
     }
@@ -61,16 +61,16 @@ void decision_describe(struct decision *self, uint8_t i, const struct elect *con
         plan->behind |= (all[other]->hard_state.term < e->hard_state.term) << other;
 }
 
-static void print_nodes(const char *words, unsigned bits, FILE *out) {
+static void print_nodes(const char *label, unsigned bits, FILE *out) {
     if (bits != 0)
-        fprintf(out, " %s %s", words, short_set((struct node_set){ bits }).data);
+        fprintf(out, " %s %s", label, short_set((struct node_set){ bits }).data);
 }
 
 void decision_print(struct decision decision, FILE *out) {
-    for (int i = 0; i < PLAIN_NODES_MAX && decision.node[i].status != 0; i++) {
+    for (int i = 0; i < REFERENCE_NODES_MAX && decision.node[i].status != 0; i++) {
         const struct plan plan = decision.node[i].plan;
-        fprintf(out, "%c%c %c%d", decision.node[i].status, 'A' + i, decision.node[i].stands,
-                decision.node[i].lasts);
+        fprintf(out, "%c%c %c%d", decision.node[i].status, 'A' + i, decision.node[i].vote_state,
+                decision.node[i].remaining);
         if (plan.acts_in > 0)
             fprintf(out, " %s in %d", plan.is_direct ? "direct" : "ring", plan.acts_in);
         if (plan.skips_in > 0)
@@ -80,7 +80,7 @@ void decision_print(struct decision decision, FILE *out) {
         fprintf(out, "%s;", decision.node[i].is_member ? "" : " no member");
     }
     fprintf(out, " faults left ");
-    for (int k = 0; k < PLAIN_FAULT_COUNT; k++)
+    for (int k = 0; k < REFERENCE_FAULT_COUNT; k++)
         fprintf(out, "%x", decision.left[k]);
     fprintf(out, "\n");
 }

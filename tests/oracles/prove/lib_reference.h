@@ -26,33 +26,33 @@
 #include "core/election/config.h"
 #include "core/election/elect.h"
 
-enum plain_fault {
-    PLAIN_KILL,      /* messages to a dead node are dropped */
-    PLAIN_PAUSE,     /* also between a leader's test of its lease and its write */
-    PLAIN_LOSS,      /* of any message */
-    PLAIN_DUPLICATE, /* the copy comes right behind it */
-    PLAIN_LATE,      /* a message leaves its link's order and time limit */
-    PLAIN_PARTITION, /* into two groups; messages on a cut link are dropped */
-    PLAIN_CUT,       /* of one direction of one link */
-    PLAIN_RESIGN,
-    PLAIN_FAULT_COUNT
+enum reference_fault {
+    REFERENCE_KILL,      /* messages to a dead node are dropped */
+    REFERENCE_PAUSE,     /* also between a leader's test of its lease and its write */
+    REFERENCE_LOSS,      /* of any message */
+    REFERENCE_DUPLICATE, /* the copy comes right behind it */
+    REFERENCE_LATE,      /* a message leaves its link's order and time limit */
+    REFERENCE_PARTITION, /* into two groups; messages on a cut link are dropped */
+    REFERENCE_CUT,       /* of one direction of one link */
+    REFERENCE_RESIGN,
+    REFERENCE_FAULT_COUNT
 };
 
-enum { PLAIN_NODES_MAX = 5, PLAIN_TERM_MAX = 7, PLAIN_NEVER = 250 };
+enum { REFERENCE_NODES_MAX = 5, REFERENCE_TERM_MAX = 7, REFERENCE_NEVER = 250 };
 
-struct plain_question {
+struct reference_query {
     struct elect_config config; /* no stagger; the timers in any unit */
     int tick;                   /* in that unit */
     int hop_ticks;
     bool drift;  /* each clock is a fifth fast or a fifth slow */
     int channel; /* messages that wait for a paused node; more are lost */
-    int faults[PLAIN_FAULT_COUNT];
+    int faults[REFERENCE_FAULT_COUNT];
     bool between_ticks;
-    unsigned judged; /* bit i: the property Si, of S1-S6 and S8 */
+    unsigned checked; /* bit i: the property Si, of S1-S6 and S8 */
     bool liveness;
     size_t states_max;
     /* Optional: for each of `starts` numbers, changes the nodes that have just started. */
-    void (*begin_with)(uint64_t start, struct elect nodes[]);
+    void (*init_nodes)(uint64_t start, struct elect nodes[]);
     uint64_t starts;
 };
 
@@ -61,21 +61,21 @@ struct plain_question {
 struct decision {
     struct {
         char status;     /* ' ' up, '~' paused, 'x' down */
-        char stands;     /* '*' holds a lease, '?' asks for votes, 'A' acknowledges A, '-' nobody */
-        uint8_t lasts;   /* how long that lease or vote still runs */
-        uint8_t blocked; /* whom it does not reach, one bit each */
-        bool is_member;  /* of the active list */
-        struct plan {    /* of a node that is up */
+        char vote_state; /* '*' holds a lease, '?' asks for votes, 'A' acknowledges A, '-' nobody */
+        uint8_t remaining;    /* how long that lease or vote still runs */
+        uint8_t blocked;      /* whom it does not reach, one bit each */
+        bool is_member;       /* of the active list */
+        struct plan {         /* of a node that is up */
             uint8_t acts_in;  /* it stands, sends a heartbeat or gives up */
             bool is_direct;   /* and then it asks all at once (rule 8) */
             uint8_t skips_in; /* it gives up a hop; 0: there is none, or hops take time */
             uint8_t behind;   /* the nodes that have a lower term, one bit each */
         } plan;
-    } node[PLAIN_NODES_MAX];
-    uint8_t left[PLAIN_FAULT_COUNT];
+    } node[REFERENCE_NODES_MAX];
+    uint8_t left[REFERENCE_FAULT_COUNT];
 };
 
-/* Sets `stands`, `lasts` and `plan` of node i, whose `status` is set already. */
+/* Sets `vote_state`, `remaining` and `plan` of node i, whose `status` is set already. */
 void decision_describe(struct decision *self, uint8_t i, const struct elect *const all[],
                        const struct elect_config *config, int64_t now, int64_t unit);
 
@@ -89,30 +89,32 @@ void decisions_add(struct decisions *self, struct decision decision);
 bool decisions_have(const struct decisions *self, struct decision decision);
 void decision_print(struct decision decision, FILE *out);
 
-struct plain_answer {
+struct reference_result {
     int violated; /* i of the first Si that was found violated, which ends the search; or 0 */
     size_t states;
-    bool is_stopped; /* at states_max */
-    size_t beyond;   /* moves that were not followed, for they lead above PLAIN_TERM_MAX */
+    bool is_stopped;              /* at states_max */
+    size_t moves_beyond_term_max; /* moves that were not followed, for they lead above
+                                     REFERENCE_TERM_MAX */
     /* With `liveness`: the most ticks that can pass without a further fault, and without the end of
-     * one, before an agreement on a leader lasts.  PLAIN_NEVER: that many, or for ever. */
+     * one, before an agreement on a leader lasts.  REFERENCE_NEVER: that many, or for ever. */
     int recovery_ticks;
     struct decisions decisions; /* the caller's */
 };
 
-struct plain_answer plain_search(const struct plain_question *asked);
+struct reference_result reference_search(const struct reference_query *requested);
 
-enum { PLAIN_WALK_TICKS_MAX = 30 };
+enum { REFERENCE_WALK_TICKS_MAX = 30 };
 
 /* One behaviour, chosen at random. */
-struct plain_walk {
+struct reference_walk {
     int ticks;
-    struct decision decision[PLAIN_WALK_TICKS_MAX]; /* when each tick passed */
-    int violated;                                   /* after these ticks; as in plain_answer */
+    struct decision decision[REFERENCE_WALK_TICKS_MAX]; /* when each tick passed */
+    int violated; /* after these ticks; as in reference_result */
     /* Hints for whoever follows it: what was so at some moment of each tick. */
-    struct plain_hint {
-        uint8_t up, paused, down, blocked[PLAIN_NODES_MAX]; /* a bit for each node */
-    } hint[PLAIN_WALK_TICKS_MAX + 1];
+    struct reference_hint {
+        uint8_t up, paused, down, blocked[REFERENCE_NODES_MAX]; /* a bit for each node */
+    } hint[REFERENCE_WALK_TICKS_MAX + 1];
 };
 
-void plain_walk(const struct plain_question *asked, uint64_t seed, struct plain_walk *out);
+void reference_walk(const struct reference_query *requested, uint64_t seed,
+                    struct reference_walk *out);

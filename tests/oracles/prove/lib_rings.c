@@ -44,9 +44,9 @@ static bool set_option(struct explore_config *config, const char *name, const ch
             return config->properties = 1u << i, true;
     }
     if (text_equal(name, "clocks"))
-        return config->drift = text_equal(value, "drift");
+        return config->has_drift = text_equal(value, "drift");
     if (text_equal(name, "start"))
-        return config->any = text_equal(value, "any");
+        return config->has_arbitrary_start = text_equal(value, "any");
     if (!text_equal(name, "--break") || rule_by_name(value) == RULE_COUNT)
         return false;
     config->elect.broken = rule_break(config->elect.broken, rule_by_name(value));
@@ -65,7 +65,7 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
         if (text_equal(name, "--set"))
             continue;
         if (text_equal(name, "between-ticks")) {
-            config->between_ticks = true;
+            config->faults_between_ticks = true;
             continue;
         }
         if (sscanf(options, "%*[^ =]%*c%31[^ ,]%n", value, &used) == 1 &&
@@ -74,16 +74,19 @@ bool configure(struct explore_config *config, const char *options, unsigned redu
         printf("Bail out! %s: no such option, or a bad value\n", name);
         exit(2);
     }
-    config->liveness = config->elect.policy != QUORUM_NONE && config->properties >> PROPERTY_L1 & 1;
+    config->checks_liveness =
+        config->elect.policy != QUORUM_NONE && config->properties >> PROPERTY_RECOVERY & 1;
     return explore_configure(config, EXPLORE_UNIT_US);
 }
 
 /* Mostly one that the rule is there for. */
 static const char *random_property(struct rng *c, const char *caught, bool has_quorum) {
-    static const enum property all[] = { PROPERTY_S1, PROPERTY_S2, PROPERTY_S3, PROPERTY_S8,
-                                         PROPERTY_S6, PROPERTY_S4, PROPERTY_S5, PROPERTY_L1 };
+    static const enum property all[] = { PROPERTY_ELECTION_SAFETY,    PROPERTY_SINGLE_LEADER,
+                                         PROPERTY_VOTE_AND_TERM,      PROPERTY_FENCING,
+                                         PROPERTY_KNOWN_LEADER,       PROPERTY_QUORUM_CERTIFICATE,
+                                         PROPERTY_LEASE_WITHIN_VOTES, PROPERTY_RECOVERY };
     const uint32_t count = has_quorum ? COUNT_OF(all) : 5;
-    if (!text_starts(caught, "violates"))
+    if (!text_starts_with(caught, "violates"))
         caught = "recovery";
     enum property property = all[rng_below(c, count)];
     for (int tries = 0; tries < 10 && strstr(caught, property_title(property)) == NULL; tries++)
@@ -113,7 +116,7 @@ void add_random_flaws(struct rng *c, struct text *out) {
     const char *caught = "violates election safety, single leader, vote and term, lease within "
                          "votes, fencing or recovery";
     for (uint32_t left = rng_below(c, 6); left > 0; left--) {
-        const struct rule_row *rule = &rule_table[rng_below(c, RULE_COUNT)];
+        const struct rule_info *rule = &rule_table[rng_below(c, RULE_COUNT)];
         text_addf(out, " --break %s", rule->name);
         caught = rule->symptom;
     }

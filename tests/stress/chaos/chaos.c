@@ -41,7 +41,7 @@ struct chaos {
     struct trace_header header;
     struct cluster *cluster;
     struct monitor monitor;
-    struct event_sink judged;
+    struct event_sink checked;
     uint64_t events, violations, falls, elections;
     int64_t t_us, lease_us[NODES_MAX];
     uint8_t follows[NODES_MAX];
@@ -49,24 +49,24 @@ struct chaos {
     struct event tail[TAIL_EVENTS];
 };
 
-static uint32_t draw(struct chaos *self, uint32_t bound) {
+static uint32_t random_below(struct chaos *self, uint32_t bound) {
     return rng_below(&self->chance, bound);
 }
 
 /* ---- commands ------------------------------------------------------------------- */
 
-static struct node_set some_nodes(struct chaos *self) {
-    struct node_set set = set_of((uint8_t)draw(self, self->header.elect.nodes));
-    if (draw(self, 4) == 0)
-        set = set_with(set, (uint8_t)draw(self, self->header.elect.nodes));
+static struct node_set random_nodes(struct chaos *self) {
+    struct node_set set = set_of((uint8_t)random_below(self, self->header.elect.nodes));
+    if (random_below(self, 4) == 0)
+        set = set_with(set, (uint8_t)random_below(self, self->header.elect.nodes));
     return set;
 }
 
-static void some_groups(struct chaos *self, struct command *out) {
+static void random_groups(struct chaos *self, struct command *out) {
     struct node_set left = set_all(self->header.elect.nodes);
-    out->group_count = (uint8_t)(1 + draw(self, 2));
+    out->group_count = (uint8_t)(1 + random_below(self, 2));
     for (uint8_t i = 0; i < self->header.elect.nodes; i++) {
-        const uint32_t group = draw(self, out->group_count + 1u);
+        const uint32_t group = random_below(self, out->group_count + 1u);
         if (group < out->group_count)
             out->group[group] = set_with(out->group[group], i);
     }
@@ -78,33 +78,34 @@ static void some_groups(struct chaos *self, struct command *out) {
 }
 
 /* Healing, reviving and waking come often enough for leaders to be elected. */
-static struct command some_command(struct chaos *self) {
+static struct command random_command(struct chaos *self) {
     static const enum command_kind often[] = { COMMAND_HEAL, COMMAND_REVIVE, COMMAND_RESUME,
                                                COMMAND_REVIVE, COMMAND_HEAL };
     const uint8_t nodes = self->header.elect.nodes;
     struct command command;
     memset(&command, 0, sizeof command);
-    command.kind = (enum command_kind)draw(self, COMMAND_OWN);
-    if (draw(self, 3) == 0)
-        command.kind = often[draw(self, 5)];
-    command.who = some_nodes(self);
-    if (command.kind == COMMAND_REVIVE && draw(self, 2) == 0)
-        command.who = set_all(nodes);
+    command.kind = (enum command_kind)random_below(self, COMMAND_CUSTOM);
+    if (random_below(self, 3) == 0)
+        command.kind = often[random_below(self, 5)];
+    command.nodes = random_nodes(self);
+    if (command.kind == COMMAND_REVIVE && random_below(self, 2) == 0)
+        command.nodes = set_all(nodes);
     command.from = command.to = NODE_NONE;
-    if (command.kind == COMMAND_CUT || draw(self, 3) == 0) {
-        command.from = (uint8_t)draw(self, nodes);
-        command.to = (uint8_t)((command.from + 1u + draw(self, nodes - 1u)) % nodes);
+    if (command.kind == COMMAND_CUT || random_below(self, 3) == 0) {
+        command.from = (uint8_t)random_below(self, nodes);
+        command.to = (uint8_t)((command.from + 1u + random_below(self, nodes - 1u)) % nodes);
     }
-    command.one_way = command.kind == COMMAND_CUT && draw(self, 2) == 0;
-    command.before_write = command.kind == COMMAND_PAUSE && draw(self, 2) == 0;
+    command.one_way = command.kind == COMMAND_CUT && random_below(self, 2) == 0;
+    command.before_write = command.kind == COMMAND_PAUSE && random_below(self, 2) == 0;
     if (command.kind == COMMAND_DELAY)
-        command.delay_us = draw(self, 20000);
-    command.ppm = draw(self, 2) == 0 ? 0 : draw(self, 200000);
+        command.delay_us = random_below(self, 20000);
+    command.ppm = random_below(self, 2) == 0 ? 0 : random_below(self, 200000);
     if (command.kind == COMMAND_DRIFT) {
-        command.drift_ppm = (int32_t)draw(self, 2 * DRIFT_PPM_DEFAULT + 1) - DRIFT_PPM_DEFAULT;
+        command.drift_ppm =
+            (int32_t)random_below(self, 2 * DRIFT_PPM_DEFAULT + 1) - DRIFT_PPM_DEFAULT;
     }
     if (command.kind == COMMAND_PARTITION)
-        some_groups(self, &command);
+        random_groups(self, &command);
     if (command.kind == COMMAND_NOTE)
         snprintf(command.note, sizeof command.note, "chaos");
     return command;
@@ -117,7 +118,7 @@ static void submit(struct chaos *self, const char *text) {
     cluster_submit(self->cluster, &command, 1);
 }
 
-static void calm_down(struct chaos *self) {
+static void repair_all(struct chaos *self) {
     static const char *const links[] = { "heal", "delay 0", "loss 0", "duplicate 0", "reorder 0" };
     for (size_t i = 0; i < sizeof links / sizeof links[0]; i++)
         submit(self, links[i]);
@@ -140,7 +141,7 @@ static void print_tail(const struct chaos *self) {
     for (uint64_t i = self->events - count; i < self->events; i++) {
         const struct event *event = &self->tail[i % TAIL_EVENTS];
         char line[512];
-        struct text text = text_in(line, sizeof line);
+        struct text text = text_init(line, sizeof line);
         event_describe(event, &(struct elect_config){ 0 }, &text);
         printf("#   %10" PRId64 " us %-8s %s\n", event->t_us, event_name(event), line);
     }
@@ -167,8 +168,8 @@ static void follow_views(struct chaos *self, const struct event *event) {
         self->lease_us[node] = TIME_PAST;
 }
 
-static void judge(struct event_sink *sink, const struct event *event) {
-    struct chaos *self = (struct chaos *)((char *)sink - offsetof(struct chaos, judged));
+static void check_event(struct event_sink *sink, const struct event *event) {
+    struct chaos *self = (struct chaos *)((char *)sink - offsetof(struct chaos, checked));
     if (event->kind != EVENT_VIOLATION) {
         if (event->t_us < self->t_us)
             self->falls++;
@@ -186,10 +187,10 @@ static void judge(struct event_sink *sink, const struct event *event) {
     print_tail(self);
 }
 
-static bool take(struct chaos *self, int64_t until_us) {
+static bool consume_event(struct chaos *self, int64_t until_us) {
     for (;;) {
         struct event event;
-        switch (cluster_take(self->cluster, until_us, &event)) {
+        switch (cluster_next_event(self->cluster, until_us, &event)) {
         case ENGINE_EVENT:
             monitor_event(&self->monitor, &event);
             return true;
@@ -221,11 +222,11 @@ static bool agreed(const struct chaos *self) {
 /* ---- one seed ------------------------------------------------------------------------ */
 
 static void prepare(struct chaos *self, uint64_t seed) {
-    const struct timers wanted = { .drift_ppm = DRIFT_PPM_DEFAULT };
+    const struct timers expected = { .drift_ppm = DRIFT_PPM_DEFAULT };
     memset(self, 0, sizeof *self);
     rng_init(&self->chance, seed);
     struct trace_header *header = &self->header;
-    const uint8_t nodes = (uint8_t)(seed % 3 == 0 ? NODES_MAX : NODES_MIN + draw(self, 9));
+    const uint8_t nodes = (uint8_t)(seed % 3 == 0 ? NODES_MAX : NODES_MIN + random_below(self, 9));
     header->subject = &subject_builtin;
     header->engine = ENGINE_THREADS;
     header->seed = seed;
@@ -235,33 +236,33 @@ static void prepare(struct chaos *self, uint64_t seed) {
         for (uint8_t i = 0; i < nodes; i++)
             header->ring[i] = i;
     }
-    elect_ring(&header->elect, header->ring, nodes);
+    elect_set_ring(&header->elect, header->ring, nodes);
     header->elect.policy = seed % 2 == 0 ? QUORUM_MAJORITY : QUORUM_ACTIVE;
-    header->elect.timers = timers_derive(nodes, header->elect.policy, &wanted);
+    header->elect.timers = timers_derive(nodes, header->elect.policy, &expected);
     for (int i = 0; i < NODES_MAX; i++)
         self->lease_us[i] = TIME_PAST;
     memset(self->follows, NODE_NONE, sizeof self->follows);
-    self->judged.put = judge;
-    monitor_init(&self->monitor, header, &self->judged);
+    self->checked.put = check_event;
+    monitor_init(&self->monitor, header, &self->checked);
 }
 
-static void play(struct chaos *self, int commands) {
+static void run_commands(struct chaos *self, int commands) {
     int64_t at_us = 0;
-    cluster_speed(self->cluster, PACER_PERMILLE_MAX, TIME_NEVER, 0);
+    cluster_set_speed(self->cluster, PACER_PERMILLE_MAX, TIME_NEVER, 0);
     for (int i = 0; i < commands; i++) {
-        at_us += draw(self, 3) == 0 ? draw(self, 2000) : draw(self, 400000);
-        while (take(self, at_us)) {
+        at_us += random_below(self, 3) == 0 ? random_below(self, 2000) : random_below(self, 400000);
+        while (consume_event(self, at_us)) {
         }
-        const struct command command = some_command(self);
+        const struct command command = random_command(self);
         cluster_submit(self->cluster, &command, 1);
-        if (draw(self, 10) == 0) { /* the clock is no hiding place either */
+        if (random_below(self, 10) == 0) { /* the clock is no hiding place either */
             cluster_pause(self->cluster, true);
-            cluster_run_for(self->cluster, 1 + draw(self, 5000));
+            cluster_run_for(self->cluster, 1 + random_below(self, 5000));
             cluster_pause(self->cluster, false);
         }
     }
-    cluster_speed(self->cluster, 1000, TIME_NEVER, 0);
-    calm_down(self);
+    cluster_set_speed(self->cluster, 1000, TIME_NEVER, 0);
+    repair_all(self);
 }
 
 /* NULL: all is well. */
@@ -272,19 +273,20 @@ static const char *run(struct chaos *self, uint64_t seed, int commands) {
         printf("# %s\n", info.text);
         return "the cluster did not open";
     }
-    play(self, commands);
+    run_commands(self, commands);
     const int64_t until_us = cluster_now_us(self->cluster) + SETTLE_US;
-    /* What calm_down said has to come first. */
-    while (self->alive.bits != set_all(self->header.elect.nodes).bits && take(self, until_us)) {
+    /* What repair_all said has to come first. */
+    while (self->alive.bits != set_all(self->header.elect.nodes).bits &&
+           consume_event(self, until_us)) {
     }
     bool settled;
-    while (!(settled = agreed(self)) && take(self, until_us)) {
+    while (!(settled = agreed(self)) && consume_event(self, until_us)) {
     }
     cluster_stop(self->cluster);
-    while (take(self, TIME_NEVER)) {
+    while (consume_event(self, TIME_NEVER)) {
     }
-    const bool whole = self->events >= self->cluster->ring->events;
-    const enum err err = self->cluster->ring->err;
+    const bool whole = self->events >= self->cluster->network->events;
+    const enum err err = self->cluster->network->err;
     cluster_close(self->cluster);
     if (self->violations > 0)
         return "a property was violated";
@@ -301,8 +303,8 @@ static const char *run(struct chaos *self, uint64_t seed, int commands) {
     return NULL;
 }
 
-static long argument(int argc, char **argv, int at, long otherwise) {
-    return argc > at ? strtol(argv[at], NULL, 10) : otherwise;
+static long argument(int argc, char **argv, int at, long fallback) {
+    return argc > at ? strtol(argv[at], NULL, 10) : fallback;
 }
 
 int main(int argc, char **argv) {
@@ -313,14 +315,14 @@ int main(int argc, char **argv) {
     int status = 0;
     printf("1..%" PRIu64 "\n", seeds);
     for (uint64_t i = 0; i < seeds; i++) {
-        const char *why = run(&chaos, first + i, commands);
+        const char *reason = run(&chaos, first + i, commands);
         printf("%s %" PRIu64 " - chaos with seed %" PRIu64 ": %d nodes, %s, %" PRIu64
                " events, %" PRIu64 " elections%s%s\n",
-               why == NULL ? "ok" : "not ok", i + 1, first + i, chaos.header.elect.nodes,
+               reason == NULL ? "ok" : "not ok", i + 1, first + i, chaos.header.elect.nodes,
                quorum_table[chaos.header.elect.policy].name, chaos.events, chaos.elections,
-               why == NULL ? "" : ": ", why == NULL ? "" : why);
+               reason == NULL ? "" : ": ", reason == NULL ? "" : reason);
         fflush(stdout);
-        if (why != NULL)
+        if (reason != NULL)
             status = 1;
     }
     return status;

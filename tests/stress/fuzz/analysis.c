@@ -32,7 +32,7 @@ enum {
     WHOLE_SECONDS = 8,
     HAS_GROUPS = 16,
     IS_PASTE = 32,
-    SOME_LACK_TIME = 64,
+    SOME_WITHOUT_TIME = 64,
     IS_SIGNED = 128
 };
 
@@ -106,7 +106,7 @@ static void add_rules(struct log_reader *reader, uint8_t choice) {
             meanings[i], choice & IS_SIGNED ? "{me}" : "{w}", i,
             choice & HAS_TERMS ? "{term}" : "{key}", choice & HAS_GROUPS ? "{group}" : "{w}");
     }
-    must(log_reader_rules(reader, "f.logs", text, (size_t)used, &info) == ERR_NONE, info.text);
+    must(log_reader_add_rules(reader, "f.logs", text, (size_t)used, &info) == ERR_NONE, info.text);
 }
 
 static void add_lines(struct log_reader *reader, const uint8_t *data, size_t size) {
@@ -136,7 +136,7 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
         if (inputs[file] == NULL)
             inputs[file] = log_input_open(reader, paths[file]);
         const size_t skipped =
-            (data[0] & SOME_LACK_TIME) != 0 && step % 4 == 0 ? strlen("2026-03-04 12:00:00") : 0;
+            (data[0] & SOME_WITHOUT_TIME) != 0 && step % 4 == 0 ? strlen("2026-03-04 12:00:00") : 0;
         (void)log_input_feed(inputs[file], line + skipped, (size_t)length - skipped, &info);
     }
     for (int i = 0; i < MEMBERS; i++) {
@@ -148,7 +148,7 @@ static void add_lines(struct log_reader *reader, const uint8_t *data, size_t siz
 static void check_entries(const struct analysis *analysis) {
     for (size_t i = 0; i < analysis->entries.count; i++) {
         const struct log_entry *entry = &analysis->entries.data[i];
-        must(entry->who == NOBODY || entry->who < analysis->node_count, "an unknown node");
+        must(entry->peer == LOG_NODE_NONE || entry->peer < analysis->node_count, "an unknown node");
         must(i == 0 || entry[-1].order_us <= entry->order_us, "entries out of order");
 
         for (const struct log_entry *earlier = analysis->entries.data; earlier < entry; earlier++) {
@@ -158,17 +158,18 @@ static void check_entries(const struct analysis *analysis) {
     }
 }
 
-static void check_lead(const struct analysis *analysis, const struct lead *lead) {
+static void check_leadership(const struct analysis *analysis, const struct leadership *lead) {
     must(lead->node < analysis->node_count, "a lead of nobody");
     must(lead == analysis->leads.data || lead[-1].first <= lead->first, "leads out of order");
     must(lead->first <= lead->last, "a lead that runs backwards");
     must(lead->first->fact->has_time && lead->last->fact->has_time, "a lead without a time");
-    must(!lead->is_ended || lead->sequel == NULL, "a sequel beside an end");
+    must(!lead->is_ended || lead->superseded_by == NULL, "a sequel beside an end");
     must(!analysis->nodes[lead->node].is_mixed, "a lead in the lines of several nodes");
 
-    const struct log_entry *const own[] = { lead->first, lead->last, lead->sequel };
-    for (size_t i = 0; i < COUNT_OF(own); i++)
-        must(own[i] == NULL || (own[i]->node == lead->node && !entry_by_sentinel(own[i])),
+    const struct log_entry *const member_rules[] = { lead->first, lead->last, lead->superseded_by };
+    for (size_t i = 0; i < COUNT_OF(member_rules); i++)
+        must(member_rules[i] == NULL ||
+                 (member_rules[i]->node == lead->node && !entry_is_from_sentinel(member_rules[i])),
              "hearsay");
 }
 
@@ -180,8 +181,8 @@ static void check_overlap(const struct overlap *overlap) {
 
 static void check_analysis(const struct analysis *analysis) {
     check_entries(analysis);
-    LIST_EACH (const struct lead, lead, &analysis->leads)
-        check_lead(analysis, lead);
+    LIST_EACH (const struct leadership, lead, &analysis->leads)
+        check_leadership(analysis, lead);
     LIST_EACH (const struct overlap, overlap, &analysis->overlaps)
         check_overlap(overlap);
     LIST_EACH (const struct change, change, &analysis->changes) {
@@ -192,23 +193,23 @@ static void check_analysis(const struct analysis *analysis) {
     LIST_EACH (const struct problem, problem, &analysis->problems) {
         must(problem->first <= problem->worst && problem->worst <= problem->last, "a stray line");
         must(problem->count > 0 && problem->count <= LINES_MAX, "a wrong count");
-        must(fact_compare_subjects(problem->first->fact, problem->last->fact) == 0,
+        must(fact_compare_names(problem->first->fact, problem->last->fact) == 0,
              "a count of several peers");
     }
 }
 
-static void check_account(const struct analysis *analysis, enum account_extent extent) {
+static void check_log_report(const struct analysis *analysis, enum log_report_detail extent) {
     struct document document = { 0 };
     struct timeline picture = { 0 };
-    account_add(&document, analysis, extent, extent == ACCOUNT_ALL ? &picture : NULL);
+    log_report_add(&document, analysis, extent, extent == LOG_REPORT_ALL ? &picture : NULL);
 
     must(terminal_count_lines(&document) > 0, "no answer");
     document_free(&document);
     timeline_free(&picture);
 
-    FILE *nowhere = fopen("/dev/null", "w");
-    account_json_write(nowhere, analysis);
-    fclose(nowhere);
+    FILE *null_output = fopen("/dev/null", "w");
+    log_report_json_write(null_output, analysis);
+    fclose(null_output);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
@@ -222,8 +223,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (analysis_new(&analysis, log_reader_finish(reader), &(struct analysis_options){ 0 },
                      &info) == ERR_NONE) {
         check_analysis(analysis);
-        check_account(analysis, ACCOUNT_BRIEF);
-        check_account(analysis, ACCOUNT_ALL);
+        check_log_report(analysis, LOG_REPORT_BRIEF);
+        check_log_report(analysis, LOG_REPORT_ALL);
     }
     analysis_free(analysis);
     log_reader_close(reader);

@@ -15,13 +15,13 @@
 
 #include "stress/fuzz/fuzz.h"
 
-static int play(int (*command)(const struct options *), char **words) {
+static int run_command(int (*command)(const struct options *), char **argv) {
     struct options options;
     struct err_info info = { "" };
     int count = 0;
-    while (words[count] != NULL)
+    while (argv[count] != NULL)
         count++;
-    if (options_parse(&options, count, words, &info) != ERR_NONE) {
+    if (options_parse(&options, count, argv, &info) != ERR_NONE) {
         fprintf(stderr, "%s\n", info.text);
         abort();
     }
@@ -46,8 +46,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         command_set = full_commands;
         file = tmpfile();
         write_keys(keys, sizeof keys);
-        FILE *nowhere = fopen("/dev/null", "w");
-        if (file == NULL || nowhere == NULL || dup2(fileno(nowhere), STDOUT_FILENO) < 0)
+        FILE *null_output = fopen("/dev/null", "w");
+        if (file == NULL || null_output == NULL || dup2(fileno(null_output), STDOUT_FILENO) < 0)
             abort();
         snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     }
@@ -55,16 +55,18 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (ftruncate(fileno(file), 0) != 0 || fwrite(data, 1, size, file) != size)
         abort();
     fflush(file);
-#define PLAY(command, ...)                                                                         \
-    play(command, (char *[]){ (char[]){ "ringleader" }, __VA_ARGS__, path, NULL })
-    enum content content;
-    if (!trace_or_logs_sniff(path, &content) || content != CONTENT_TRACE)
+#define RUN_COMMAND(command, ...)                                                                  \
+    run_command(command, (char *[]){ (char[]){ "ringleader" }, __VA_ARGS__, path, NULL })
+    enum file_type content;
+    if (!file_type_detect(path, &content) || content != FILE_TYPE_TRACE)
         return 0;
-    if (PLAY(cmd_explain.main, "explain") == EXIT_USAGE)
+    if (RUN_COMMAND(cmd_explain.main, "explain") == EXIT_USAGE)
         return 0; /* refused by all */
-    PLAY(cmd_explain.main, "explain", "-vv");
-    PLAY(cmd_explain.main, "explain", "--at", "86400s", "--format", "json");
-    PLAY(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view", "why");
-    PLAY(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view", "space");
+    RUN_COMMAND(cmd_explain.main, "explain", "-vv");
+    RUN_COMMAND(cmd_explain.main, "explain", "--at", "86400s", "--format", "json");
+    RUN_COMMAND(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view",
+                "why");
+    RUN_COMMAND(cmd_dashboard.main, "--no-terminal", "--keys", keys, "--at", "86400s", "--view",
+                "space");
     return 0;
 }

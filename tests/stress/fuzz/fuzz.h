@@ -13,9 +13,9 @@
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
 
-static inline void must(bool holds, const char *otherwise) {
+static inline void must(bool holds, const char *message) {
     if (holds)
         return;
-    fprintf(stderr, "%s\n", otherwise);
+    fprintf(stderr, "%s\n", message);
     abort();
 }

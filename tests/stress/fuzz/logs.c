@@ -26,31 +26,33 @@ static uint64_t check_log(const struct log *log) {
     uint64_t sum = strlen(log->source) + strlen(log->stem);
     for (size_t i = 0; i < log->fact_count; i++) {
         const struct fact *fact = &log->facts[i];
-        const struct quote *line = &fact->line;
+        const struct log_quote *line = &fact->line;
         must(line->at.from_us <= line->at.to_us, "a stamp that ends before it begins");
         must(i == 0 || fact[-1].position <= fact->position, "out of order");
-        must(i == 0 || fact[-1].steps_back <= fact->steps_back, "a step is taken back");
-        must(fact->steps_back <= log->steps_back, "more steps than its log has");
-        must(fact->times > 0 && strlen(line->text) < FACT_TEXT_BYTES, "a fact out of shape");
+        must(i == 0 || fact[-1].backward_jumps <= fact->backward_jumps, "a step is taken back");
+        must(fact->backward_jumps <= log->backward_jumps, "more steps than its log has");
+        must(fact->occurrences > 0 && strlen(line->text) < FACT_TEXT_BYTES, "a fact out of shape");
         sum = sum * 31 + (uint64_t)line->at.to_us + line->number + strlen(fact->names.who) +
-              fact->times;
+              fact->occurrences;
     }
     return sum;
 }
 
-static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t most) {
+static uint64_t read_in_pieces(struct slice rules, struct slice log, size_t piece_bytes_max) {
     struct err_info info;
     struct log_reader *reader = log_reader_open();
-    (void)log_reader_rules(reader, "f.logs", rules.data, rules.length, &info);
+    (void)log_reader_add_rules(reader, "f.logs", rules.data, rules.length, &info);
     struct log_input *input = log_input_open(reader, "a.log");
-    input->written_us = INT64_C(1709700000) * US_PER_S;
-    for (size_t at = 0; at < log.length; at += most)
-        (void)log_input_feed(input, log.data + at, log.length - at < most ? log.length - at : most,
+    input->modified_us = INT64_C(1709700000) * US_PER_S;
+    for (size_t at = 0; at < log.length; at += piece_bytes_max)
+        (void)log_input_feed(input, log.data + at,
+                             log.length - at < piece_bytes_max ? log.length - at : piece_bytes_max,
                              &info);
     (void)log_input_end(input, &info);
     const struct facts *facts = log_reader_finish(reader);
     uint64_t sum = facts->lines;
-    must(facts->unstamped <= facts->lines && facts->damaged <= facts->lines, "more than all lines");
+    must(facts->lines_without_time <= facts->lines && facts->damaged <= facts->lines,
+         "more than all lines");
     for (size_t i = 0; i < facts->log_count; i++)
         sum = sum * 31 + check_log(&facts->logs[i]);
     log_reader_close(reader);

@@ -27,11 +27,11 @@ static void check_value(const char *value, const char *line, size_t size) {
          "a value that goes on behind the line");
 }
 
-static void check_words(const struct text *wrong) {
-    must(!wrong->cut, "words that do not fit");
-    for (const char *at = wrong->data; *at != '\0';) {
-        const size_t bytes = text_character(at, wrong->length);
-        must(bytes > 0 && !text_is_hidden(text_code(at, bytes)), "what nobody sees");
+static void check_error(const struct text *error) {
+    must(!error->truncated, "words that do not fit");
+    for (const char *at = error->data; *at != '\0';) {
+        const size_t bytes = text_char_length(at, error->length);
+        must(bytes > 0 && !text_is_unprintable(text_decode_char(at, bytes)), "what nobody sees");
         at += bytes;
     }
 }
@@ -39,15 +39,15 @@ static void check_words(const struct text *wrong) {
 static void try_line(const struct trace_header *header, const char *line, size_t size) {
     struct parsed_line parsed, again;
     /* its node's name, and "node protocol: ", stand before it */
-    struct text wrong = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
-    const bool good = program_parse(header, line, size, &parsed, &wrong);
+    struct text error = text_local(EVENT_TEXT_BYTES - 40), same = text_local(EVENT_TEXT_BYTES - 40);
+    const bool good = program_parse(header, line, size, &parsed, &error);
     must(good == program_parse(header, line, size, &again, &same), "once so, once so");
-    must(text_equal(wrong.data, same.data), "other words");
-    must(good == (wrong.length == 0) || parsed.kind == PARSED_UNKNOWN, "nothing is said of it");
-    check_words(&wrong);
+    must(text_equal(error.data, same.data), "other words");
+    must(good == (error.length == 0) || parsed.kind == PARSED_UNKNOWN, "nothing is said of it");
+    check_error(&error);
     check_value(parsed.body, line, size);
     check_value(parsed.stored_value, line, size);
-    check_value(parsed.why, line, size);
+    check_value(parsed.reason, line, size);
     check_value(parsed.memory, line, size);
     if (parsed.kind == PARSED_MESSAGE)
         must(parsed.to < header->elect.nodes, "to nobody");

@@ -21,7 +21,7 @@ static bool is_plain(const char *text) {
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
-    static struct traffic_namer traffic;
+    static struct traffic_sampler traffic;
     const bool ready = traffic_init(&traffic, "6379=redis 7000=the-longest-word-of-all");
     REQUIRE(ready);
     struct payload rest = { .data = data, .length = size };
@@ -30,14 +30,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         if (length == 0 || length > rest.length - 2)
             length = rest.length - 2;
         uint8_t *frame = malloc(length);
-        struct packet_summary told;
+        struct packet_summary reported;
         if (frame == NULL)
             break;
         memcpy(frame, rest.data + 2, length);
         const uint8_t from = frame[0] & 1;
-        if (traffic_packet(&traffic, now_us, from, !from, frame, length, &told)) {
-            ENSURE(is_plain(told.name) && is_plain(told.detail));
-            ENSURE(told.packets > 0 && told.bytes >= length);
+        if (traffic_sample_packet(&traffic, now_us, from, !from, frame, length, &reported)) {
+            ENSURE(is_plain(reported.name) && is_plain(reported.detail));
+            ENSURE(reported.packets > 0 && reported.bytes >= length);
         }
         free(frame);
         rest = payload_from(rest, 2 + length);

@@ -26,22 +26,22 @@ static void write_report(struct results *results, FILE *out) {
     document_free(&report);
 }
 
-static void retell(struct results *results, enum results_format format) {
-    char *said;
-    size_t bytes, wrong;
-    FILE *out = open_memstream(&said, &bytes);
+static void print_in_format(struct results *results, enum results_format format) {
+    char *output;
+    size_t bytes, error;
+    FILE *out = open_memstream(&output, &bytes);
     ENSURE(out != NULL);
 
     if (format == RESULTS_TEXT)
         write_report(results, out);
     const struct reporter_request request = { out, format, .audience = FOR_VERBOSE };
-    ENSURE(reporter_retell(results, &request) <= EXIT_ENVIRONMENT);
+    ENSURE(reporter_print_loaded(results, &request) <= EXIT_ENVIRONMENT);
     ENSURE(fclose(out) == 0);
 
     for (size_t i = 0; i < bytes; i++)
-        ENSURE((unsigned char)said[i] >= ' ' || said[i] == '\n');
-    ENSURE(format != RESULTS_JSON || json_check(said, bytes, &wrong));
-    free(said);
+        ENSURE((unsigned char)output[i] >= ' ' || output[i] == '\n');
+    ENSURE(format != RESULTS_JSON || json_validate(output, bytes, &error));
+    free(output);
 }
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
@@ -52,13 +52,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     const struct explain_request request = { .paths = (char *[]){ path }, .path_count = 1 };
 
-    enum content content;
-    bool is_read = trace_or_logs_sniff(path, &content) && content == CONTENT_RESULTS;
+    enum file_type content;
+    bool is_read = file_type_detect(path, &content) && content == FILE_TYPE_RESULTS;
     for (enum results_format format = 0; is_read && format <= RESULTS_TAP; format++) {
         struct explain_input input;
         is_read = explain_input_open(&input, &request, &(struct err_info){ "" }) == ERR_NONE;
         if (is_read)
-            retell(&input.results, format);
+            print_in_format(&input.results, format);
         explain_input_close(&input);
     }
 

@@ -30,19 +30,19 @@ static void try_commands(const struct statement *statement, uint8_t nodes) {
     for (uint8_t i = 0; i < nodes; i++)
         ring.next[i] = (uint8_t)((i + 1) % nodes);
     for (uint8_t leader = 0; leader < nodes; leader++) {
-        const struct who_context whom = {
+        const struct selector_context selector_context = {
             .elect = &ring,
             .leader = leader,
-            .first = (uint8_t)((leader + 1) % nodes),
+            .anchor = (uint8_t)((leader + 1) % nodes),
             .followers = set_without(set_all(nodes), leader),
             .stores = set_of((uint8_t)(nodes - 1)),
             .store_leader = set_of((uint8_t)(nodes - 1)),
         };
-        const int count = statement_commands(statement, &whom, command);
+        const int count = statement_commands(statement, &selector_context, command);
         must(count >= 0 && count <= STATEMENT_COMMANDS_MAX, "more links than there are");
         for (int i = 0; i < count; i++) {
             char line[1024];
-            struct text out = text_in(line, sizeof line);
+            struct text out = text_init(line, sizeof line);
             command_print(&command[i], &out);
             must(command_parse(line, nodes, &reread), "a trace could not be read back");
         }
@@ -58,11 +58,11 @@ static void try_statement(const char *text, size_t size, uint8_t nodes) {
         must(error.message[0] != '\0', "an error without a message");
         return;
     }
-    struct text out = text_in(first, sizeof first);
+    struct text out = text_init(first, sizeof first);
     statement_print(&statement, &out);
-    must(!out.cut, "a statement that does not fit");
+    must(!out.truncated, "a statement that does not fit");
     must(statement_parse(first, out.length, nodes, &again, &error), "the printed text is no good");
-    out = text_in(second, sizeof second);
+    out = text_init(second, sizeof second);
     statement_print(&again, &out);
     must(strcmp(first, second) == 0, "printing twice differs");
     if (statement.kind == STATEMENT_COMMAND || statement.kind == STATEMENT_ASK) {
@@ -71,7 +71,7 @@ static void try_statement(const char *text, size_t size, uint8_t nodes) {
 }
 
 static void try_completion(const char *text, size_t size, uint8_t nodes) {
-    struct completion_words candidates;
+    struct completions candidates;
     const size_t cursor = size / 2;
     completion_find(SYNTAX_STATEMENT, text, cursor, nodes, &candidates);
     must(candidates.start <= cursor, "completion begins behind the cursor");
@@ -97,16 +97,16 @@ static void try_scenario(const char *text, size_t size) {
     if (count > 0)
         return;
     for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
-        (void)scenario_suits(
+        (void)scenario_validate(
             &scenario, &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = nodes },
             errors, ERRORS_MAX);
     }
-    out = text_in(first, sizeof first);
+    out = text_init(first, sizeof first);
     scenario_print(&scenario, &out);
-    must(!out.cut, "a scenario that does not fit");
+    must(!out.truncated, "a scenario that does not fit");
     must(scenario_parse(first, out.length, "fuzz", &again, errors, ERRORS_MAX) == 0,
          "the printed scenario is no good");
-    out = text_in(second, sizeof second);
+    out = text_init(second, sizeof second);
     scenario_print(&again, &out);
     must(strcmp(first, second) == 0, "printing a scenario twice differs");
 }

@@ -18,14 +18,14 @@
 static struct monitor monitor;
 
 static void print(const struct trace_line *record, const struct trace_header *header, char *line) {
-    struct text text = text_in(line, TRACE_LINE_BYTES);
+    struct text text = text_init(line, TRACE_LINE_BYTES);
     if (record->kind == LINE_HEADER)
         jsonl_write_header(&record->header, &text);
     if (record->kind == LINE_EVENT)
         jsonl_write_event(&record->event, header, &text);
     if (record->kind == LINE_VERDICT)
         jsonl_write_verdict(&record->verdict, header, &text);
-    must(!text.cut, "a record that does not fit its line");
+    must(!text.truncated, "a record that does not fit its line");
 }
 
 static void read_again(const struct trace_line *record, const struct trace_header *header) {
@@ -70,7 +70,7 @@ static void read_trace(const uint8_t *data, size_t size, struct run_record **run
             return; /* session/trace_source.c refuses it */
         t_us = record.event.t_us;
         monitor_event(&monitor, &record.event);
-        run_record_event(*run, &record.event);
+        run_record_on_event(*run, &record.event);
     }
 }
 
@@ -81,13 +81,13 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         return 0;
 
     enum { LINES_MAX = 10 };
-    struct text story = text_local(2 * LINES_MAX * STORY_SENTENCE_BYTES);
+    struct text incident = text_local(2 * LINES_MAX * INCIDENT_SENTENCE_BYTES);
     run_record_end(run, 0);
-    explain_story_around(run, run->state.now_us / 2, LINES_MAX, &story);
+    explain_incident_around(run, run->state.now_us / 2, LINES_MAX, &incident);
 
     int lines = 0;
-    for (size_t i = 0; i < story.length; i++)
-        lines += story.data[i] == '\n';
+    for (size_t i = 0; i < incident.length; i++)
+        lines += incident.data[i] == '\n';
     must(lines <= LINES_MAX, "the story is too long");
 
     run_record_free(run);

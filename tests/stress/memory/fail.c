@@ -21,8 +21,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-enum { EXIT_VIOLATED = 1, EXIT_WORDS = 4, SECONDS_MAX = 120, BYTES_MAX = 1 << 17 };
-enum { PLACES_MAX = 4096, CALLS_MAX = 12 };
+enum { EXIT_VIOLATED = 1, EXIT_SYSTEM_ERROR = 4, SECONDS_MAX = 120, BYTES_MAX = 1 << 17 };
+enum { SITES_MAX = 4096, CALLS_MAX = 12 };
 
 void *__libc_malloc(size_t bytes);
 void *__libc_calloc(size_t count, size_t bytes);
@@ -32,25 +32,25 @@ void *__libc_memalign(size_t alignment, size_t bytes);
 /* What a run has allocated so far; shared with the parent. */
 static struct counts {
     _Atomic long all, failed; /* the number of the one that failed; 0: none */
-    _Atomic long visits[PLACES_MAX];
+    _Atomic long visits[SITES_MAX];
 } * counts;
-static _Atomic uintptr_t *places; /* the hash of each one's calls; shared, and kept over all runs */
+static _Atomic uintptr_t *sites; /* the hash of each one's calls; shared, and kept over all runs */
 static struct fault {
-    long number;       /* the allocation of this number fails; 0: none */
-    long place, visit; /* and so does this visit; 0: none */
+    long number;      /* the allocation of this number fails; 0: none */
+    long site, visit; /* and so does this visit; 0: none */
 } fault;
 
-static long find_place(void) {
+static long find_site(void) {
     void *calls[CALLS_MAX];
     uintptr_t hash = 0;
     for (int i = backtrace(calls, CALLS_MAX); i-- > 0;)
         hash = hash * 1000003 + (uintptr_t)calls[i];
     hash = hash << 1 | 1;
-    for (unsigned i = 0; i < PLACES_MAX; i++) {
-        const long place = (long)((hash / 2 + i) % PLACES_MAX);
+    for (unsigned i = 0; i < SITES_MAX; i++) {
+        const long site = (long)((hash / 2 + i) % SITES_MAX);
         uintptr_t there = 0;
-        if (atomic_compare_exchange_strong(&places[place], &there, hash) || there == hash)
-            return place;
+        if (atomic_compare_exchange_strong(&sites[site], &there, hash) || there == hash)
+            return site;
     }
     abort();
 }
@@ -58,8 +58,8 @@ static long find_place(void) {
 static bool fails(void) {
     if (counts == NULL || counts->failed != 0)
         return false;
-    const long place = find_place(), number = ++counts->all, visit = ++counts->visits[place];
-    if (number != fault.number && (place != fault.place || visit != fault.visit))
+    const long site = find_site(), number = ++counts->all, visit = ++counts->visits[site];
+    if (number != fault.number && (site != fault.site || visit != fault.visit))
         return false;
     counts->failed = number;
     errno = ENOMEM;
@@ -98,11 +98,11 @@ int pcre2_jit_compile_8(void *code, uint32_t options) {
 
 struct result {
     int status;
-    char said[2][BYTES_MAX]; /* stdout, stderr */
+    char output[2][BYTES_MAX]; /* stdout, stderr */
 };
 
 /* False in the child, which is to go on into main(). */
-static bool play(struct fault wanted, struct result *out) {
+static bool run_child(struct fault requested, struct result *out) {
     static int file[2] = { -1, -1 };
     for (int i = 0; i < 2; i++) {
         if (file[i] < 0)
@@ -118,14 +118,14 @@ static bool play(struct fault wanted, struct result *out) {
         dup2(file[0], STDOUT_FILENO);
         dup2(file[1], STDERR_FILENO);
         alarm(SECONDS_MAX);
-        fault = wanted;
+        fault = requested;
         return false;
     }
     memset(out, 0, sizeof *out);
     if (child < 0 || waitpid(child, &out->status, 0) != child)
         abort();
     for (int i = 0; i < 2; i++) {
-        if (pread(file[i], out->said[i], BYTES_MAX - 1, 0) < 0)
+        if (pread(file[i], out->output[i], BYTES_MAX - 1, 0) < 0)
             abort();
     }
     return true;
@@ -146,16 +146,16 @@ static bool is_same(const char *a, const char *b) {
     return *a == *b;
 }
 
-static bool is_good(const struct result *got, const struct result *wanted) {
-    const bool words = strstr(got->said[1], "ringleader: ") != NULL;
-    if (WIFEXITED(got->status) && WEXITSTATUS(got->status) == EXIT_WORDS)
-        return words;
-    if (words && WEXITSTATUS(got->status) == EXIT_VIOLATED)
-        return got->status == wanted->status;
+static bool is_acceptable(const struct result *got, const struct result *expected) {
+    const bool has_message = strstr(got->output[1], "ringleader: ") != NULL;
+    if (WIFEXITED(got->status) && WEXITSTATUS(got->status) == EXIT_SYSTEM_ERROR)
+        return has_message;
+    if (has_message && WEXITSTATUS(got->status) == EXIT_VIOLATED)
+        return got->status == expected->status;
     /* The model checker tells what it has found so far */
-    if (strstr(got->said[0], "stopped by a limit (memory)") != NULL)
+    if (strstr(got->output[0], "stopped by a limit (memory)") != NULL)
         return true;
-    return got->status == wanted->status && is_same(got->said[0], wanted->said[0]);
+    return got->status == expected->status && is_same(got->output[0], expected->output[0]);
 }
 
 static void *shared(size_t bytes) {
@@ -165,37 +165,37 @@ static void *shared(size_t bytes) {
     return at;
 }
 
-__attribute__((constructor)) static void play_all(void) {
-    static struct result wanted, got;
+__attribute__((constructor)) static void run_all(void) {
+    static struct result expected, got;
     static struct counts whole;
     const char *visits = getenv("MEMORY_VISITS"), *one = getenv("MEMORY_FAIL");
     const long first = visits != NULL ? atol(visits) : 1;
     unsetenv("LD_PRELOAD");
-    places = shared(PLACES_MAX * sizeof *places);
+    sites = shared(SITES_MAX * sizeof *sites);
     (void)backtrace((void *[1]){ NULL }, 1); /* the first one allocates */
     counts = shared(sizeof *counts);
     fault.number = one != NULL ? atol(one) : 0;
-    if (one != NULL || !play(fault, &wanted))
+    if (one != NULL || !run_child(fault, &expected))
         return;
     whole = *counts;
-    int failed = 0, bad = 0, words = 0;
-    for (long place = 0; place < PLACES_MAX; place++) {
-        for (long visit = 1; visit <= whole.visits[place]; visit++) {
+    int failed = 0, bad = 0, reported = 0;
+    for (long site = 0; site < SITES_MAX; site++) {
+        for (long visit = 1; visit <= whole.visits[site]; visit++) {
             if (visit > first && visits == NULL)
                 break;
             if (visit > first)
-                visit = whole.visits[place];
-            if (!play((struct fault){ .place = place, .visit = visit }, &got))
+                visit = whole.visits[site];
+            if (!run_child((struct fault){ .site = site, .visit = visit }, &got))
                 return;
             failed += counts->failed != 0;
-            words += WIFEXITED(got.status) && WEXITSTATUS(got.status) == EXIT_WORDS;
-            if (is_good(&got, &wanted) || bad++ >= 10)
+            reported += WIFEXITED(got.status) && WEXITSTATUS(got.status) == EXIT_SYSTEM_ERROR;
+            if (is_acceptable(&got, &expected) || bad++ >= 10)
                 continue;
             dprintf(STDOUT_FILENO, "# allocation %ld of %ld: status %d: %.200s\n", counts->failed,
-                    whole.all, got.status, got.said[1]);
+                    whole.all, got.status, got.output[1]);
         }
     }
     dprintf(STDOUT_FILENO, "# %ld allocations, %d failed, %d ended in words, %d were bad\n",
-            whole.all, failed, words, bad);
-    _exit(bad > 0 || failed == 0 || !WIFEXITED(wanted.status));
+            whole.all, failed, reported, bad);
+    _exit(bad > 0 || failed == 0 || !WIFEXITED(expected.status));
 }

@@ -26,7 +26,7 @@ enum {
     PRESSES = 20,
     QUIET_MS = 15,          /* less than a frame's distance from the next */
     FRAME_BYTES_MIN = 1000, /* the first frame is longer than any preparation */
-    ANSWER_MS = 2000,       /* a key without an answer */
+    RESPONSE_MS = 2000,     /* a key without an answer */
     SETTLE_MS = 10000,      /* ten nodes elect in 8 s, slowly enough to follow */
 };
 
@@ -54,7 +54,7 @@ static int64_t cpu_ns(pid_t process) {
 }
 
 /* Bytes that came within ms; 0: none, -1: the terminal is gone. */
-static ssize_t take(int ms) {
+static ssize_t read_output(int ms) {
     char bytes[1 << 16];
     struct pollfd wait = { .fd = pty.master, .events = POLLIN };
     if (poll(&wait, 1, ms) <= 0)
@@ -66,11 +66,11 @@ static ssize_t take(int ms) {
 }
 
 /* Take what comes for so long: how many bytes. */
-static int64_t take_for(int64_t ms) {
+static int64_t read_output_for(int64_t ms) {
     const int64_t end = now_ns() + ms * 1000000;
     int64_t total = 0;
     for (int64_t left = ms; left > 0; left = (end - now_ns()) / 1000000) {
-        const ssize_t count = take((int)left);
+        const ssize_t count = read_output((int)left);
         if (count < 0)
             break;
         total += count;
@@ -80,10 +80,10 @@ static int64_t take_for(int64_t ms) {
 
 /* From `start` to the end of a frame of at least so many bytes, in ms; negative:
  * none came. */
-static double frame_ms(int64_t start, int64_t bytes_min, int64_t patience_ms) {
+static double frame_ms(int64_t start, int64_t bytes_min, int64_t timeout_ms) {
     int64_t total = 0, last = -1;
-    while (now_ns() - start < patience_ms * 1000000) {
-        const ssize_t count = take(QUIET_MS);
+    while (now_ns() - start < timeout_ms * 1000000) {
+        const ssize_t count = read_output(QUIET_MS);
         if (count < 0)
             return -1;
         if (count == 0 && total >= bytes_min)
@@ -95,7 +95,7 @@ static double frame_ms(int64_t start, int64_t bytes_min, int64_t patience_ms) {
     return total >= bytes_min ? (double)(last - start) / 1e6 : -1;
 }
 
-static int rising(const void *a, const void *b) {
+static int compare_doubles(const void *a, const void *b) {
     const double x = *(const double *)a, y = *(const double *)b;
     return x < y ? -1 : x > y;
 }
@@ -103,16 +103,16 @@ static int rising(const void *a, const void *b) {
 static double median(double *values, int count) {
     if (count == 0)
         return -1;
-    qsort(values, (size_t)count, sizeof values[0], rising);
+    qsort(values, (size_t)count, sizeof values[0], compare_doubles);
     return values[count / 2];
 }
 
 /* Starts it; from the fork to the end of its first frame. */
 static double begin(const char *const *args) {
-    const struct pty_setting setting = { .rows = 40, .cols = 120 };
+    const struct pty_options setting = { .rows = 40, .cols = 120 };
     const int64_t start = now_ns();
     pty_start(&pty, &setting, args);
-    return frame_ms(start, FRAME_BYTES_MIN, PTY_PATIENCE_MS);
+    return frame_ms(start, FRAME_BYTES_MIN, PTY_TIMEOUT_MS);
 }
 
 static void end(void) {
@@ -137,15 +137,15 @@ static double key_to_paint(const char *pause) {
     double times[PRESSES];
     int count = 0;
     pty_type(&pty, pause);
-    (void)take_for(500);
+    (void)read_output_for(500);
     for (int i = 0; i < PRESSES; i++) {
         const int64_t start = now_ns();
         if (write(pty.master, "\t", 1) != 1)
             break;
-        const double ms = frame_ms(start, 1, ANSWER_MS);
+        const double ms = frame_ms(start, 1, RESPONSE_MS);
         if (ms >= 0)
             times[count++] = ms;
-        (void)take_for(100);
+        (void)read_output_for(100);
     }
     /* A median of the few that were answered would flatter. */
     return count == PRESSES ? median(times, count) : -1;
@@ -159,9 +159,9 @@ static struct cost measure(const char *path, const char *const *args, const char
     if (cost.first_ms < 0)
         return cost;
     (void)begin(args);
-    (void)take_for(SETTLE_MS);
+    (void)read_output_for(SETTLE_MS);
     const int64_t from = now_ns(), cpu_from = cpu_ns(pty.child);
-    const int64_t bytes = take_for(REST_MS);
+    const int64_t bytes = read_output_for(REST_MS);
     const int64_t took = now_ns() - from, cpu_to = cpu_ns(pty.child);
     if (pty_is_alive(&pty)) {
         cost.bytes_per_s = (double)bytes * 1e9 / (double)took;
@@ -189,8 +189,9 @@ static bool find(const char *name, char *out, size_t size) {
 enum { FIVE, TEN, HTOP, BTOP, PROGRAMS };
 static const char *const names[PROGRAMS] = { "5 nodes", "10 nodes", "htop", "btop" };
 
-static void row(const char *what, const char *unit, const double value[PROGRAMS], const char *how) {
-    printf("dashboard, %s |", what);
+static void row(const char *label, const char *unit, const double value[PROGRAMS],
+                const char *how) {
+    printf("dashboard, %s |", label);
     for (int i = 0; i < PROGRAMS; i++) {
         printf(" %s ", names[i]);
         if (value[i] < 0)
@@ -210,17 +211,17 @@ int main(void) {
     const char *const five[] = { "-n", "5", NULL }, *const ten[] = { "-n", "10", NULL };
     const char *const none[] = { NULL };
     const char *program = getenv("RINGLEADER");
-    char *ours = strdup(program != NULL ? program : "build/ringleader"), path[4096];
+    char *ringleader = strdup(program != NULL ? program : "build/ringleader"), path[4096];
 
     struct cost cost[PROGRAMS];
-    cost[FIVE] = measure(ours, five, " ");
-    cost[TEN] = measure(ours, ten, " ");
+    cost[FIVE] = measure(ringleader, five, " ");
+    cost[TEN] = measure(ringleader, ten, " ");
     for (int i = HTOP; i < PROGRAMS; i++) {
         cost[i] = (struct cost){ -1, -1, -1, -1 };
         if (find(names[i], path, sizeof path))
             cost[i] = measure(path, none, "");
     }
-    free(ours);
+    free(ringleader);
 #define COLUMN(field)                                                                              \
     (const double[]){ cost[FIVE].field, cost[TEN].field, cost[HTOP].field, cost[BTOP].field }
     row("CPU at rest", "% of a core", COLUMN(cpu_percent), "10 s, user and system, all threads");

@@ -31,12 +31,12 @@ static char *source;
 static size_t source_size;
 static struct token tokens[TOKENS_MAX];
 static int count;
-static int wanted, made;     /* mutant numbers, from 1; wanted 0 lists */
+static int selected, made;   /* mutant numbers, from 1; wanted 0 lists */
 static int function_at = -1; /* token: the name of the function we are in */
 static unsigned long names[NAMES_MAX];
 
-static void fail(const char *why) {
-    fprintf(stderr, "mutants: %s\n", why);
+static void fail(const char *reason) {
+    fprintf(stderr, "mutants: %s\n", reason);
     exit(2);
 }
 
@@ -242,9 +242,9 @@ static void mutant(size_t from, size_t to, const char *with) {
     if (made == NAMES_MAX)
         fail("too many mutants");
     made++;
-    if (wanted == 0)
+    if (selected == 0)
         list(from, to, with);
-    if (wanted != made)
+    if (selected != made)
         return;
     fwrite(source, 1, from, stdout);
     fputs(with, stdout);
@@ -477,9 +477,9 @@ int main(int argc, char **argv) {
     tokenise();
     pair_brackets();
     if (argc == 3)
-        wanted = atoi(argv[2]);
+        selected = atoi(argv[2]);
     all_mutants();
-    if (argc == 3 && (wanted < 1 || wanted > made))
+    if (argc == 3 && (selected < 1 || selected > made))
         fail("there is no such mutant");
     return 0;
 }

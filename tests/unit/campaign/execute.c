@@ -11,53 +11,55 @@
 #include "runtime/threads/sys.h"
 #include "runtime/session/setup.h"
 
-static char taken_names[400];
-static struct text taken;
+static char consumed_names[400];
+static struct text consumed;
 
 static enum campaign_next next(struct campaign *self, struct campaign_run *run) {
     run->spec.header.engine = ENGINE_SIM;
-    text_format(run->name, sizeof run->name, "%d", (int)run->place.position);
-    return run->place.position < self->count ? NEXT_RUN : NEXT_NONE;
+    text_format(run->name, sizeof run->name, "%d", (int)run->order.position);
+    return run->order.position < self->count ? NEXT_RUN : NEXT_NONE;
 }
 
 static void pass(const struct campaign *self, struct campaign_run *run) {
     run->result.has_started = true;
-    ++*(int *)run->own;
+    ++*(int *)run->private_data;
 }
 
 /* Notes the name, and a dot for each time that the run was played. */
 static void note(struct campaign *self, struct campaign_run *run) {
-    text_addf(&taken, "%s%.*s ", run->name, *(int *)run->own, "...");
+    text_addf(&consumed, "%s%.*s ", run->name, *(int *)run->private_data, "...");
 }
 
 static struct campaign campaign_of(uint64_t count) {
-    return (struct campaign){
-        .count = count, .own_bytes = sizeof(int), .next = next, .play = pass, .take = note
-    };
+    return (struct campaign){ .count = count,
+                              .private_data_bytes = sizeof(int),
+                              .next = next,
+                              .execute = pass,
+                              .on_result = note };
 }
 
-static const char *play(struct campaign *campaign, struct campaign_limits limits) {
-    taken = text_in(taken_names, sizeof taken_names);
+static const char *run_campaign(struct campaign *campaign, struct campaign_limits limits) {
+    consumed = text_init(consumed_names, sizeof consumed_names);
     limits.hides_progress = true;
     limits.jobs = 2;
-    limits.executor[PLAY_ON_THREADS] = &thread_executor;
-    limits.executor[PLAY_IN_WORKERS] = &worker_executor;
+    limits.executor[CAMPAIGN_THREADS] = &thread_executor;
+    limits.executor[CAMPAIGN_WORKERS] = &worker_executor;
 
-    campaign_play(campaign, &limits);
+    campaign_execute(campaign, &limits);
     launcher_close(&programs_launcher);
-    return taken_names;
+    return consumed_names;
 }
 
 static const struct campaign_limits no_limits;
 
-TEST(a_shard_has_every_nth_position_and_can_go_on_later) {
+TEST(a_shard_has_every_nth_position_and_can_be_resumed) {
     const struct campaign_limits second = { .shard = { 2, 3 } };
     struct campaign campaign = campaign_of(7);
-    assert_string_equal(play(&campaign, second), "1. 4. ");
+    assert_string_equal(run_campaign(&campaign, second), "1. 4. ");
 
     campaign.count = 11;
-    assert_string_equal(play(&campaign, second), "7. 10. ");
-    assert_int_equal(campaign.played, 4);
+    assert_string_equal(run_campaign(&campaign, second), "7. 10. ");
+    assert_int_equal(campaign.executed, 4);
 }
 
 static enum campaign_next next_with_more(struct campaign *self, struct campaign_run *run) {
@@ -74,16 +76,16 @@ TEST(parts_are_repeated_and_counted_but_extras_are_not) {
     campaign.context = &(int){ 0 };
     campaign.next = next_with_more;
 
-    assert_string_equal(play(&campaign, (struct campaign_limits){ .repeats = 2 }),
+    assert_string_equal(run_campaign(&campaign, (struct campaign_limits){ .repeats = 2 }),
                         "e. r, run 1. r, run 2. p, run 1. p, run 2. ");
-    assert_int_equal(campaign.played, 4);
+    assert_int_equal(campaign.executed, 4);
 }
 
 TEST(the_private_data_of_a_run_comes_back_in_every_mode) {
-    for (enum campaign_mode mode = 0; mode < CAMPAIGN_MODES; mode++) {
+    for (enum campaign_mode mode = 0; mode < CAMPAIGN_MODE_COUNT; mode++) {
         struct campaign campaign = campaign_of(2);
         campaign.mode = mode;
-        assert_string_equal(play(&campaign, no_limits), "0. 1. ");
+        assert_string_equal(run_campaign(&campaign, no_limits), "0. 1. ");
     }
 }
 
@@ -92,30 +94,30 @@ static void overtake(const struct campaign *self, struct campaign_run *run) {
     atomic_int *begun = self->context;
 
     ++*begun;
-    while (run->place.position == 0 && *begun < 3)
+    while (run->order.position == 0 && *begun < 3)
         (void)sys_poll(NULL, 0, NS_PER_MS);
     pass(self, run);
 }
 
-TEST(results_come_in_order_unless_any_will_do) {
+TEST(results_arrive_in_order_unless_any_order_is_allowed) {
     atomic_int begun = 0;
     struct campaign ordered = campaign_of(3);
-    ordered.mode = PLAY_ON_THREADS;
-    ordered.play = overtake;
+    ordered.mode = CAMPAIGN_THREADS;
+    ordered.execute = overtake;
     ordered.context = &begun;
 
     struct campaign any = ordered;
-    any.takes_any_order = true;
+    any.accepts_any_order = true;
 
-    assert_string_equal(play(&ordered, no_limits), "0. 1. 2. ");
+    assert_string_equal(run_campaign(&ordered, no_limits), "0. 1. 2. ");
     begun = 0;
-    assert_true(text_starts(play(&any, no_limits), "1. "));
+    assert_true(text_starts_with(run_campaign(&any, no_limits), "1. "));
 }
 
 /* All but the first go on until they are stopped. */
 static void linger(const struct campaign *self, struct campaign_run *run) {
     pass(self, run);
-    if (run->place.position == 0)
+    if (run->order.position == 0)
         return;
 
     while (!run_must_stop(&run->spec))
@@ -123,67 +125,69 @@ static void linger(const struct campaign *self, struct campaign_run *run) {
     run->result.cause = CAUSE_INTERRUPTED;
 }
 
-static bool wants_one(const struct campaign *self, const struct campaign_run *run) {
-    return self->played == 0;
+static bool needs_only_first(const struct campaign *self, const struct campaign_run *run) {
+    return self->executed == 0;
 }
 
-TEST(runs_that_are_no_longer_wanted_are_stopped_and_dropped) {
-    for (enum campaign_mode mode = PLAY_ON_THREADS; mode < CAMPAIGN_MODES; mode++) {
+TEST(runs_that_are_no_longer_needed_are_stopped_and_dropped) {
+    for (enum campaign_mode mode = CAMPAIGN_THREADS; mode < CAMPAIGN_MODE_COUNT; mode++) {
         struct campaign campaign = campaign_of(5);
         campaign.mode = mode;
-        campaign.play = linger;
-        campaign.wants = wants_one;
+        campaign.execute = linger;
+        campaign.is_needed = needs_only_first;
 
-        assert_string_equal(play(&campaign, no_limits), "0. ");
+        assert_string_equal(run_campaign(&campaign, no_limits), "0. ");
         assert_int_equal(campaign.ending, ENDING_COMPLETE);
     }
 }
 
 TEST(a_run_that_the_time_limit_ends_does_not_count) {
-    for (enum campaign_mode mode = 0; mode < CAMPAIGN_MODES; mode++) {
+    for (enum campaign_mode mode = 0; mode < CAMPAIGN_MODE_COUNT; mode++) {
         const struct campaign_limits limits = { .shard = { 2, 2 },
                                                 .deadline_us = clock_now_us() + 50000 };
         struct campaign campaign = campaign_of(7);
         campaign.mode = mode;
-        campaign.play = linger;
+        campaign.execute = linger;
 
-        assert_string_equal(play(&campaign, limits), "");
-        assert_int_equal(campaign.ending, ENDING_TIME_UP);
-        assert_int_equal(campaign.unplayed, 3);
+        assert_string_equal(run_campaign(&campaign, limits), "");
+        assert_int_equal(campaign.ending, ENDING_TIME_LIMIT);
+        assert_int_equal(campaign.remaining, 3);
     }
 }
 
-static void linger_in_doubt(const struct campaign *self, struct campaign_run *run) {
+static void linger_uncertain(const struct campaign *self, struct campaign_run *run) {
     linger(self, run);
-    run->result.is_in_doubt = true;
+    run->result.is_uncertain = true;
 }
 
-static void note_doubt(struct campaign *self, struct campaign_run *run) {
+static void note_uncertain(struct campaign *self, struct campaign_run *run) {
     assert_int_equal(run->result.cause, CAUSE_BUSY_MACHINE);
     assert_int_equal(run->result.verdict.exit, EXIT_INCONCLUSIVE);
 }
 
 TEST(a_run_that_has_missed_a_limit_counts_although_the_time_is_up) {
     struct campaign campaign = campaign_of(2);
-    campaign.play = linger_in_doubt;
-    campaign.take = note_doubt;
+    campaign.execute = linger_uncertain;
+    campaign.on_result = note_uncertain;
 
-    while (campaign.positions_begun == 0)
-        play(&campaign, (struct campaign_limits){ { 2, 2 }, .deadline_us = clock_now_us() + 5000 });
-    assert_int_equal(campaign.played, 1);
+    while (campaign.positions_started == 0)
+        run_campaign(&campaign,
+                     (struct campaign_limits){ { 2, 2 }, .deadline_us = clock_now_us() + 5000 });
+    assert_int_equal(campaign.executed, 1);
 }
 
 static void start_only_third(const struct campaign *self, struct campaign_run *run) {
-    run->result.has_started = run->place.position == 2;
+    run->result.has_started = run->order.position == 2;
 }
 
-TEST(it_gives_up_only_if_no_cluster_has_started) {
+TEST(a_campaign_gives_up_only_if_no_cluster_has_started) {
     struct campaign all = campaign_of(8), odd = all;
-    all.play = odd.play = start_only_third;
+    all.execute = odd.execute = start_only_third;
 
-    assert_string_equal(play(&all, no_limits), "0 1 2 3 4 5 6 7 ");
-    assert_string_equal(play(&odd, (struct campaign_limits){ .shard = { 2, 2 } }), "1 3 5 ");
-    assert_int_equal(odd.ending, ENDING_NO_START);
+    assert_string_equal(run_campaign(&all, no_limits), "0 1 2 3 4 5 6 7 ");
+    assert_string_equal(run_campaign(&odd, (struct campaign_limits){ .shard = { 2, 2 } }),
+                        "1 3 5 ");
+    assert_int_equal(odd.ending, ENDING_START_FAILED);
 }
 
 static enum campaign_next next_long_run(struct campaign *self, struct campaign_run *run) {
@@ -192,22 +196,23 @@ static enum campaign_next next_long_run(struct campaign *self, struct campaign_r
     settings_init(&settings);
     assert_true(setup_header(&settings, NULL, NULL, &run->spec.header, &wrong));
 
-    run->spec.for_us = run->place.position == 0 ? US_PER_S : 200 * US_PER_S;
+    run->spec.min_duration_us = run->order.position == 0 ? US_PER_S : 200 * US_PER_S;
     return next(self, run);
 }
 
 static void note_trace(struct campaign *self, struct campaign_run *run) {
     struct err_info info = { "written" };
-    const enum err err = campaign_run_need_trace(run, &info);
+    const enum err err = campaign_run_ensure_trace(run, &info);
 
-    assert_int_equal(run->result.cause, CAUSE_HELD);
+    assert_int_equal(run->result.cause, CAUSE_PASSED);
     assert_int_equal(access(run->scratch.trace, F_OK) == 0, err == ERR_NONE);
-    text_addf(&taken, "%s. ", info.text);
+    text_addf(&consumed, "%s. ", info.text);
 }
 
 TEST(a_scratch_trace_is_dropped_beyond_its_limit) {
-    struct campaign campaign = { .count = 2, .next = next_long_run, .take = note_trace };
+    struct campaign campaign = { .count = 2, .next = next_long_run, .on_result = note_trace };
 
-    assert_string_equal(play(&campaign, (struct campaign_limits){ .scratch_bytes_max = 1 << 20 }),
-                        "written. the trace of 1 is over 1 MiB (--keep DIR has no limit). ");
+    assert_string_equal(
+        run_campaign(&campaign, (struct campaign_limits){ .scratch_bytes_max = 1 << 20 }),
+        "written. the trace of 1 is over 1 MiB (--keep DIR has no limit). ");
 }

@@ -11,12 +11,12 @@ enum { STATES, DEPTH };
 
 static int conclude(const struct results *results, struct text *reason) {
     text_addf(reason, "%d states", (int)results->total[STATES]);
-    return results->total[STATES] > 0 ? EXIT_HOLDS : EXIT_INCONCLUSIVE;
+    return results->total[STATES] > 0 ? EXIT_PASS : EXIT_INCONCLUSIVE;
 }
 
 static const struct results_kind kind = {
     .name = "probe",
-    .figure = { "steps" },
+    .metric = { "steps" },
     .total = { { "states", TOTAL_IS_SUM }, { "depth", TOTAL_IS_MAXIMUM } },
     .conclude = conclude,
 };
@@ -24,7 +24,7 @@ static const struct results_kind kind = {
 static struct entry *add(struct results *results, const char *group, int failover_s) {
     struct entry *entry = results_add(results, group, group);
 
-    entry->place.position = results->count;
+    entry->order.position = results->count;
     entry->is_measured = true;
     entry->summary.failover_us = failover_s * INT64_C(1000000);
     return entry;
@@ -89,32 +89,32 @@ TEST(saved_shards_add_up) {
     results_init(&sum, &kind);
 
     for (int i = 2; i > 0; i--) {
-        struct unjudged unjudged = { .why[PROPERTY_S1] = UNJUDGED_TERM };
-        unjudged.why[i == 1 ? PROPERTY_S2 : PROPERTY_L1] = UNJUDGED_LEASE;
+        struct unchecked unchecked = { .reason[PROPERTY_ELECTION_SAFETY] = UNCHECKED_NO_TERMS };
+        unchecked.reason[i == 1 ? PROPERTY_SINGLE_LEADER : PROPERTY_RECOVERY] = UNCHECKED_NO_LEASES;
         results_init(&shard, &kind);
-        results_add_checked(&shard, &unjudged);
+        results_add_checked(&shard, &unchecked);
         results_add_lines(&shard, &shard.notes, text_temp("both\nonly %d", i));
         shard.total[STATES] = shard.total[DEPTH] = i;
 
         struct entry *entry = add(&shard, "kill", 1);
-        entry->place.position = (uint64_t)i;
-        entry->figure[0] = i;
+        entry->order.position = (uint64_t)i;
+        entry->metric[0] = i;
         save_and_read(&shard);
-        results_absorb(&sum, &shard);
+        results_merge(&sum, &shard);
     }
 
     results_conclude(&sum, 0);
     assert_string_equal(sum.reason, "3 states");
     assert_int_equal(sum.total[DEPTH], 2);
-    assert_int_equal(sum.entry[0]->figure[0], 1);
+    assert_int_equal(sum.entry[0]->metric[0], 1);
     assert_string_equal(sum.notes, "both\nonly 2\nonly 1\n");
-    assert_string_equal(sum.unchecked[PROPERTY_S1], "no node reports a term");
-    assert_string_equal(sum.unchecked[PROPERTY_S2], "");
-    assert_string_equal(sum.unchecked[PROPERTY_L1], "");
+    assert_string_equal(sum.unchecked[PROPERTY_ELECTION_SAFETY], "no node reports a term");
+    assert_string_equal(sum.unchecked[PROPERTY_SINGLE_LEADER], "");
+    assert_string_equal(sum.unchecked[PROPERTY_RECOVERY], "");
     results_free(&sum);
 }
 
-TEST(every_format_shows_a_doubt_that_no_entry_has) {
+TEST(every_format_shows_an_uncertainty_that_belongs_to_no_entry) {
     struct results results;
     results_init(&results, &kind);
     add(&results, "kill", 1);
@@ -131,11 +131,12 @@ TEST(a_time_limit_leaves_a_gap_only_if_runs_were_left) {
     results_init(&results, &kind);
     results.total[STATES] = 9;
 
-    results_add_campaign(&results, &(struct campaign){ .ending = ENDING_TIME_UP });
+    results_add_campaign(&results, &(struct campaign){ .ending = ENDING_TIME_LIMIT });
     results_conclude(&results, 0);
-    assert_int_equal(results.exit, EXIT_HOLDS);
+    assert_int_equal(results.exit, EXIT_PASS);
 
-    results_add_campaign(&results, &(struct campaign){ .ending = ENDING_TIME_UP, .unplayed = 2 });
+    results_add_campaign(&results,
+                         &(struct campaign){ .ending = ENDING_TIME_LIMIT, .remaining = 2 });
     results_conclude(&results, 0);
     assert_int_equal(results.exit, EXIT_INCONCLUSIVE);
     assert_string_equal(results.reason, "the time was up, with 2 runs still to play; 9 states");

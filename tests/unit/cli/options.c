@@ -28,11 +28,11 @@ __attribute__((constructor)) static void use_all_commands(void) {
 
 /* Splits the line at blanks.  The output is the error, or the command and its operands. */
 static void parse(const char *line, struct text *out) {
-    static char words[400], *argv[24];
+    static char buffer[400], *argv[24];
     struct err_info info;
     int argc = 0;
-    snprintf(words, sizeof words, "ringleader %s", line);
-    for (argv[0] = strtok(words, " "); argv[argc] != NULL;)
+    snprintf(buffer, sizeof buffer, "ringleader %s", line);
+    for (argv[0] = strtok(buffer, " "); argv[argc] != NULL;)
         argv[++argc] = strtok(NULL, " ");
     const enum err err = options_parse(&options, argc, argv, &info);
     if (err != ERR_NONE) {
@@ -50,31 +50,31 @@ static void parse(const char *line, struct text *out) {
 }
 
 TEST(options_may_come_before_or_after_operands_and_the_program_after_two_dashes) {
-    STORY(parse, "run one -n 3 two --seed 9   => run `one` `two`, 3 nodes\n"
-                 "explain one -- -n           => explain `one` `-n`\n"
-                 "run one -n 3 -- ./raft -n 5 => run `one`, 3 nodes, running `./raft -n 5`\n"
-                 "run one --                  => error: --: expected a program, such as [...]\n");
+    SCRIPT(parse, "run one -n 3 two --seed 9   => run `one` `two`, 3 nodes\n"
+                  "explain one -- -n           => explain `one` `-n`\n"
+                  "run one -n 3 -- ./raft -n 5 => run `one`, 3 nodes, running `./raft -n 5`\n"
+                  "run one --                  => error: --: expected a program, such as [...]\n");
 }
 
-TEST(headless_is_run_with_a_demonstration_that_suits_the_nodes) {
-    STORY(parse, "--headless              => run `demo`\n"
-                 "-n 10 --headless        => run `demo`, 10 nodes\n"
-                 "--headless -- bully     => run `leader-dies`, running `bully`\n"
-                 "demo --headless -q      => run `demo`\n"
-                 "-- ./raft --headless    => dashboard, running `./raft --headless`\n");
+TEST(headless_runs_a_demonstration_that_matches_the_nodes) {
+    SCRIPT(parse, "--headless              => run `demo`\n"
+                  "-n 10 --headless        => run `demo`, 10 nodes\n"
+                  "--headless -- bully     => run `leader-dies`, running `bully`\n"
+                  "demo --headless -q      => run `demo`\n"
+                  "-- ./raft --headless    => dashboard, running `./raft --headless`\n");
 }
 
-TEST(without_a_command_it_is_the_dashboard) {
-    STORY(parse, "               => dashboard\n"
-                 "first-election => dashboard `first-election`\n"
-                 "-- bully       => dashboard, running `bully`\n"
-                 "course         => course\n");
+TEST(the_default_command_is_the_dashboard) {
+    SCRIPT(parse, "               => dashboard\n"
+                  "first-election => dashboard `first-election`\n"
+                  "-- bully       => dashboard, running `bully`\n"
+                  "course         => course\n");
 }
 
 static void accept(const char *line) {
     struct text out = text_local(500);
     parse(line, &out);
-    if (text_starts(out.data, "error"))
+    if (text_starts_with(out.data, "error"))
         fail_msg("%s: %s", line, out.data);
 }
 
@@ -91,7 +91,7 @@ static void number(const char *line, struct text *out) {
         const struct number_range range = options_value(&options, name).range;
         text_addf(out, "%" PRIu64 " %" PRIu64, range.first, range.last);
     } else if (text_equal(name, "shard")) {
-        const struct shard_number part = options_value(&options, name).part;
+        const struct shard_number part = options_value(&options, name).shard;
         text_addf(out, "%" PRIu64 " %" PRIu64, part.index, part.count);
     } else { /* every single value has 64 bits, and shares them with `number` */
         text_addf(out, "%" PRIu64, options_number(&options, name, 0xbad));
@@ -99,24 +99,24 @@ static void number(const char *line, struct text *out) {
 }
 
 TEST(each_kind_of_option_has_its_value) {
-    STORY(number,
-          "time:     run --time 2m x                    => 120000000\n"
-          "speed:    run --speed 0.5 x                 => 500\n"
-          "format:   explain --format junit x          => 2\n"
-          "at:       explain --at 0s x                 => 0\n"
-          "size:     --size 100x30                     => 100 30\n"
-          "event:    explain --set event=7 x           => 7\n"
-          "seeds:    test --seeds 3                   => 3 3\n"
-          "shard:    test --shard 2/8                 => 2 8\n"
-          "nodes:    test -n 3..5 -j 2                => 3\n"
-          "jobs:     test -n 3..5 -j 2                => 2\n"
-          "kills:    test  -n 5 --set kills=0              => 0\n"
-          "memory:   test  --set memory=512m               => 536870912\n"
-          "start:    test  --set start=any                 => 1\n"
-          "property: test  --set property=election-safety --set property=vote-and-term => 5\n"
-          "quiet:    run -q x                          => [...]\n"
-          "help:     list -h                           => [...]\n"
-          "version:  -V                                => [...]\n");
+    SCRIPT(number,
+           "time:     run --time 2m x                    => 120000000\n"
+           "speed:    run --speed 0.5 x                 => 500\n"
+           "format:   explain --format junit x          => 2\n"
+           "at:       explain --at 0s x                 => 0\n"
+           "size:     --size 100x30                     => 100 30\n"
+           "event:    explain --set event=7 x           => 7\n"
+           "seeds:    test --seeds 3                   => 3 3\n"
+           "shard:    test --shard 2/8                 => 2 8\n"
+           "nodes:    test -n 3..5 -j 2                => 3\n"
+           "jobs:     test -n 3..5 -j 2                => 2\n"
+           "kills:    test  -n 5 --set kills=0              => 0\n"
+           "memory:   test  --set memory=512m               => 536870912\n"
+           "start:    test  --set start=any                 => 1\n"
+           "property: test  --set property=election-safety --set property=vote-and-term => 5\n"
+           "quiet:    run -q x                          => [...]\n"
+           "help:     list -h                           => [...]\n"
+           "version:  -V                                => [...]\n");
     accept("run --trace - x");
     EXPECT_TEXT(options_text(&options, "trace"), "-");
     accept("run --with as-is --with nodes=3 x");
@@ -131,12 +131,12 @@ static void settings(const char *line, struct text *out) {
 }
 
 TEST(settings_are_options_of_each_command_that_runs_something) {
-    STORY(settings, "--seed 18446744073709551615       => seed 18446744073709551615\n"
-                    "run --set lease=3ms x                     => lease 3ms\n"
-                    "test --set drift=0                       => drift 0\n"
-                    "test  --set unsafe                        => unsafe\n"
-                    "run --break vote-timeout --break wait-after-revive x => "
-                    "break vote-timeout wait-after-revive\n");
+    SCRIPT(settings, "--seed 18446744073709551615       => seed 18446744073709551615\n"
+                     "run --set lease=3ms x                     => lease 3ms\n"
+                     "test --set drift=0                       => drift 0\n"
+                     "test  --set unsafe                        => unsafe\n"
+                     "run --break vote-timeout --break wait-after-revive x => "
+                     "break vote-timeout wait-after-revive\n");
 }
 
 static void repeated(const char *line, struct text *out) {
@@ -146,42 +146,42 @@ static void repeated(const char *line, struct text *out) {
 }
 
 TEST(set_takes_several_settings_and_a_list_keeps_its_commas) {
-    STORY(repeated, "--set lease=2s,unsafe -n 3      => run --nodes 3 --lease 2s --set unsafe\n"
-                    "--set=hop=2ms --set hop=2ms     => run --set hop=2ms\n"
-                    "--set voters=A,B,hop=2ms        => run --set hop=2ms --set voters=A+B\n"
-                    "--set kinds=C=witness,D=witness => run --set kinds=C=witness+D=witness\n");
+    SCRIPT(repeated, "--set lease=2s,unsafe -n 3      => run --nodes 3 --lease 2s --set unsafe\n"
+                     "--set=hop=2ms --set hop=2ms     => run --set hop=2ms\n"
+                     "--set voters=A,B,hop=2ms        => run --set hop=2ms --set voters=A+B\n"
+                     "--set kinds=C=witness,D=witness => run --set kinds=C=witness+D=witness\n");
 }
 
 TEST(a_second_value_never_replaces_the_first) {
-    STORY(parse,
-          "test --store a --store b     => error: --store takes one value, [...]`a` and `b`\n"
-          "run x -n 3 --nodes=4         => error: --nodes takes one value[...]\n"
-          "run x --set hop=1ms,hop=2ms  => error: --set hop takes one value[...]\n"
-          "test --time 1s --time 2s     => error: --time takes one value[...]\n"
-          "survey --config a --config b => survey\n"
-          "survey --report a --report b => survey\n"
-          "run x -v -v                  => run `x`\n");
+    SCRIPT(parse,
+           "test --store a --store b     => error: --store takes one value, [...]`a` and `b`\n"
+           "run x -n 3 --nodes=4         => error: --nodes takes one value[...]\n"
+           "run x --set hop=1ms,hop=2ms  => error: --set hop takes one value[...]\n"
+           "test --time 1s --time 2s     => error: --time takes one value[...]\n"
+           "survey --config a --config b => survey\n"
+           "survey --report a --report b => survey\n"
+           "run x -v -v                  => run `x`\n");
 }
 
 TEST(a_name_is_either_an_option_or_a_setting) {
-    STORY(parse, "run x --hop 2s         => [...]`--hop`; did you mean `--set hop=2s`?\n"
-                 "run x --set nodes=3    => [...]setting `nodes`; did you mean `--nodes`?\n"
-                 "run x --set dirft=2    => [...]did you mean `--set drift=2`?[...]\n"
-                 "run x --set kills=1    => error: --set kills is for [...], not for `run`[...]\n"
-                 "run x --set lease      => error: `lease` needs a value: --set lease=DUR\n"
-                 "run x --set unsafe=no  => error: `unsafe` takes no value: --set unsafe\n"
-                 "run x --set hop=2      => error: --set hop: `2` needs a unit[...]\n"
-                 "run x --set unsafe,    => error: --set: expected NAME=VALUE[...]\n"
-                 "run x --quie           => error: unknown option `--quie`[...]\n");
+    SCRIPT(parse, "run x --hop 2s         => [...]`--hop`; did you mean `--set hop=2s`?\n"
+                  "run x --set nodes=3    => [...]setting `nodes`; did you mean `--nodes`?\n"
+                  "run x --set dirft=2    => [...]did you mean `--set drift=2`?[...]\n"
+                  "run x --set kills=1    => error: --set kills is for [...], not for `run`[...]\n"
+                  "run x --set lease      => error: `lease` needs a value: --set lease=DUR\n"
+                  "run x --set unsafe=no  => error: `unsafe` takes no value: --set unsafe\n"
+                  "run x --set hop=2      => error: --set hop: `2` needs a unit[...]\n"
+                  "run x --set unsafe,    => error: --set: expected NAME=VALUE[...]\n"
+                  "run x --quie           => error: unknown option `--quie`[...]\n");
 }
 
-TEST(what_is_under_test_is_named_alike_in_all_commands) {
-    STORY(parse, "redis                 => dashboard, running `redis`\n"
-                 "run leader-dies redis => run `leader-dies`, running `redis`\n"
-                 "survey redis -q       => survey, running `redis`\n"
-                 "test raft             => test, running `raft`\n"
-                 "new mine.py redis     => new `mine.py`, running `redis`\n"
-                 "test -- redis --help  => help `redis`[...]\n");
+TEST(the_subject_is_specified_the_same_way_in_all_commands) {
+    SCRIPT(parse, "redis                 => dashboard, running `redis`\n"
+                  "run leader-dies redis => run `leader-dies`, running `redis`\n"
+                  "survey redis -q       => survey, running `redis`\n"
+                  "test raft             => test, running `raft`\n"
+                  "new mine.py redis     => new `mine.py`, running `redis`\n"
+                  "test -- redis --help  => help `redis`[...]\n");
 }
 
 /* Of two rows with the same name or letter, only the first would ever be found. */
@@ -199,43 +199,43 @@ TEST(no_command_has_an_option_twice) {
     }
 }
 
-TEST(a_bad_command_line_is_refused_with_the_reason) {
-    STORY(parse,
-          "run -n 1 x             => [...]from 2 to 10[...]\n"
-          "run -n 11 x            => [...]from 2 to 10[...]\n"
-          "run -n 3x x            => [...]from 2 to 10[...]\n"
-          "run --time 0ms x        => [...]above 0[...]\n"
-          "run --time 3 x          => [...]a unit: us, ms, s or m[...]\n"
-          "run --time -3ms x       => [...]a number and a unit[...]\n"
-          "run --time 1000001s x   => [...]to 1000000s[...]\n"
-          "run --speed 0 x        => [...]0.01 to 10[...]\n"
-          "run --speed nan x      => [...]0.01 to 10[...]\n"
-          "run --speed 1,5 x      => [...]0.01 to 10[...]\n"
-          "run --quorum most x    => [...]expected one of active, majority or none[...]\n"
-          "run --quorum majorty x => [...]did you mean `majority`? expected[...]\n"
-          "run --engine check x   => [...]expected `threads` or `sim`[...]\n"
-          "run --format svg x     => [...]expected text, json, junit or tap[...]\n"
-          "--size 80              => [...]WxH[...]\n"
-          "--size 0x3             => [...]WxH[...]\n"
-          "run --break hop-skp x  => [...]did you mean `hop-skip`?[...]\n"
-          "test  --set start=bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
-          "test  --set property=channel    => [...]fencing or recovery[...]\n"
-          "test  --set memory=5       => [...]K, M, G or T[...]\n"
-          "test  --set kills=16       => [...]from 0 to 15[...]\n"
-          "test --seeds 9..1     => [...]expected A..B[...]\n"
-          "test --shard 3/2      => [...]I-th of N[...]\n"
-          "test -n 2..11         => [...]2 to 10 nodes[...]\n"
-          "run --nods 3 x         => [...]unknown option `--nods`; did you mean `--nodes`?[...]\n"
-          "run x --nonsense       => [...]unknown option `--nonsense` ([...]\n"
-          "run x -qz              => [...]unknown option `-z`[...]\n"
-          "run x --quiet=yes      => [...]`--quiet` takes no value[...]\n"
-          "run x --seed           => [...]`--seed` needs a value[...]\n"
-          "run x -n               => [...]`-n` needs a value[...]\n"
-          "run                    => [...]`run` needs a scenario[...]\n"
-          "new a b                => [...]`b` is one word too many; usage: ringleader new[...]\n"
-          "test a                 => [...]`a` is not a system[...]\n"
-          "run --keys k x         => [...]--keys is for [...], not for `run`[...]\n"
-          "test --repeat 3        => [...]not for `test`[...]\n");
+TEST(a_bad_command_line_is_rejected_with_the_reason) {
+    SCRIPT(parse,
+           "run -n 1 x             => [...]from 2 to 10[...]\n"
+           "run -n 11 x            => [...]from 2 to 10[...]\n"
+           "run -n 3x x            => [...]from 2 to 10[...]\n"
+           "run --time 0ms x        => [...]above 0[...]\n"
+           "run --time 3 x          => [...]a unit: us, ms, s or m[...]\n"
+           "run --time -3ms x       => [...]a number and a unit[...]\n"
+           "run --time 1000001s x   => [...]to 1000000s[...]\n"
+           "run --speed 0 x        => [...]0.01 to 10[...]\n"
+           "run --speed nan x      => [...]0.01 to 10[...]\n"
+           "run --speed 1,5 x      => [...]0.01 to 10[...]\n"
+           "run --quorum most x    => [...]expected one of active, majority or none[...]\n"
+           "run --quorum majorty x => [...]did you mean `majority`? expected[...]\n"
+           "run --engine check x   => [...]expected `threads` or `sim`[...]\n"
+           "run --format svg x     => [...]expected text, json, junit or tap[...]\n"
+           "--size 80              => [...]WxH[...]\n"
+           "--size 0x3             => [...]WxH[...]\n"
+           "run --break hop-skp x  => [...]did you mean `hop-skip`?[...]\n"
+           "test  --set start=bot      => [...]expected boot or any; did you mean `boot`?[...]\n"
+           "test  --set property=channel    => [...]fencing or recovery[...]\n"
+           "test  --set memory=5       => [...]K, M, G or T[...]\n"
+           "test  --set kills=16       => [...]from 0 to 15[...]\n"
+           "test --seeds 9..1     => [...]expected A..B[...]\n"
+           "test --shard 3/2      => [...]I-th of N[...]\n"
+           "test -n 2..11         => [...]2 to 10 nodes[...]\n"
+           "run --nods 3 x         => [...]unknown option `--nods`; did you mean `--nodes`?[...]\n"
+           "run x --nonsense       => [...]unknown option `--nonsense` ([...]\n"
+           "run x -qz              => [...]unknown option `-z`[...]\n"
+           "run x --quiet=yes      => [...]`--quiet` takes no value[...]\n"
+           "run x --seed           => [...]`--seed` needs a value[...]\n"
+           "run x -n               => [...]`-n` needs a value[...]\n"
+           "run                    => [...]`run` needs a scenario[...]\n"
+           "new a b                => [...]`b` is one word too many; usage: ringleader new[...]\n"
+           "test a                 => [...]`a` is not a system[...]\n"
+           "run --keys k x         => [...]--keys is for [...], not for `run`[...]\n"
+           "test --repeat 3        => [...]not for `test`[...]\n");
 }
 
 static void run_with(const char *line, struct text *out) {
@@ -245,7 +245,7 @@ static void run_with(const char *line, struct text *out) {
     struct statement_error error;
     struct trace_header header;
     assert_int_equal(scenario_parse(text, strlen(text), "t", &scenario, &error, 1), 0);
-    const struct scenario *file = take(&line, "FILE") ? &scenario : NULL;
+    const struct scenario *file = consume(&line, "FILE") ? &scenario : NULL;
     accept(text_temp("run x %s", line));
     assert_true(setup_header(&options.settings, file, "t", &header, &(struct diagnostics){ 0 }));
     const struct elect_config *elect = &header.elect;
@@ -253,19 +253,19 @@ static void run_with(const char *line, struct text *out) {
               quorum_table[elect->policy].name, (int)header.seed, engine_name(header.engine),
               short_duration(elect->timers.hop_us).data,
               short_duration(elect->timers.lease_us).data, (int)elect->timers.drift_ppm);
-    if (rule_broken(elect->broken, RULE_WAIT_AFTER_REVIVE))
+    if (rule_is_broken(elect->broken, RULE_WAIT_AFTER_REVIVE))
         text_add(out, " -wait-after-revive");
-    if (rule_broken(elect->broken, RULE_VOTE_TIMEOUT))
+    if (rule_is_broken(elect->broken, RULE_VOTE_TIMEOUT))
         text_add(out, " -vote-timeout");
 }
 
-TEST(the_command_line_overrides_the_scenario_and_that_the_defaults) {
-    STORY(run_with,
-          "--seed 3 => 5 active seed 3 threads hop 1ms lease [...] drift 10000\n"
-          "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -wait-after-revive\n"
-          "FILE -n 3 --quorum none --seed 0 --engine threads --set hop=3ms --lease 800ms --set "
-          "drift=0 "
-          "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 "
-          "-wait-after-revive "
-          "-vote-timeout");
+TEST(the_command_line_overrides_the_scenario_which_overrides_the_defaults) {
+    SCRIPT(run_with,
+           "--seed 3 => 5 active seed 3 threads hop 1ms lease [...] drift 10000\n"
+           "FILE     => 4 majority seed 11 sim hop 2ms lease 900ms drift 500 -wait-after-revive\n"
+           "FILE -n 3 --quorum none --seed 0 --engine threads --set hop=3ms --lease 800ms --set "
+           "drift=0 "
+           "--break vote-timeout => 3 none seed 0 threads hop 3ms lease 800ms drift 0 "
+           "-wait-after-revive "
+           "-vote-timeout");
 }

@@ -47,7 +47,7 @@ TEST(a_choice_takes_one_draw_and_can_be_any_value_below_its_bound) {
         assert_true(rng_below(&rng, UINT32_MAX) < UINT32_MAX);
 }
 
-TEST(what_is_certain_or_impossible_takes_no_draw) {
+TEST(a_certain_or_impossible_event_consumes_no_random_number) {
     struct rng rng, before;
     rng_init(&rng, 5);
     before = rng;
@@ -114,7 +114,7 @@ static void write_report(const char *text) {
 }
 
 /* In a process of its own. */
-static void let_fail(const char *which, struct text *out) {
+static void fail_assertion(const char *which, struct text *out) {
     char text[256] = "";
     int status;
     assert_int_equal(pipe(report), 0);
@@ -136,9 +136,10 @@ static void let_fail(const char *which, struct text *out) {
     text_addf(out, "%s%s", WIFSIGNALED(status) ? "aborts: " : "goes on", text);
 }
 
-TEST(a_failed_assertion_says_what_and_where_and_ends_the_program) {
-    STORY(let_fail, "nothing     => goes on\n"
-                    "REQUIRE     => aborts: [...]base_basics.c:[...]require failed: *which != 'R'\n"
-                    "ENSURE      => aborts: [...]ensure failed: *which != 'E'\n"
-                    "UNREACHABLE => aborts: [...]this line is unreachable\n");
+TEST(a_failed_assertion_prints_its_condition_and_location_and_ends_the_program) {
+    SCRIPT(fail_assertion,
+           "nothing     => goes on\n"
+           "REQUIRE     => aborts: [...]base_basics.c:[...]require failed: *which != 'R'\n"
+           "ENSURE      => aborts: [...]ensure failed: *which != 'E'\n"
+           "UNREACHABLE => aborts: [...]this line is unreachable\n");
 }

@@ -13,12 +13,12 @@
 TEST(a_text_that_does_not_fit_is_cut_and_stays_a_string) {
     for (size_t bytes = 1; bytes <= 8; bytes++) {
         char buffer[] = "##########";
-        struct text small = text_in(buffer, bytes);
-        assert_false(small.cut);
+        struct text small = text_init(buffer, bytes);
+        assert_false(small.truncated);
         text_add(&small, "abcdef");
         EXPECT_TEXT(buffer, text_temp("%.*s", (int)bytes - 1, "abcdef"));
         assert_int_equal(small.length, strlen(buffer));
-        assert_int_equal(small.cut, bytes < 7);
+        assert_int_equal(small.truncated, bytes < 7);
         assert_int_equal(buffer[bytes], '#');
     }
 }
@@ -30,26 +30,26 @@ TEST(a_text_is_cut_between_two_characters) {
         text_copy(buffer, ++bytes, "a€ä"); /* of 1, 3 and 2 bytes */
         EXPECT_TEXT(buffer, fits);
     }
-    struct text small = text_in(buffer, 3);
+    struct text small = text_init(buffer, 3);
     text_add(&small, "a€");
     text_add(&small, "b"); /* it would fit, but must not follow a gap */
     EXPECT_TEXT(buffer, "a");
 }
 
-static void show(const char *foreign, struct text *out) {
-    text_addf(out, "%s", foreign);
+static void show(const char *untrusted, struct text *out) {
+    text_addf(out, "%s", untrusted);
     EXPECT_TEXT(text_temp("%s", out->data), out->data); /* a second time changes nothing */
-    assert_int_equal(text_columns(foreign), text_columns(out->data));
+    assert_int_equal(text_columns(untrusted), text_columns(out->data));
 }
 
 TEST(hidden_characters_and_bad_utf8_are_made_visible) {
-    STORY(show, "plain \\ ä € 💡 => plain \\ ä € 💡\n"
-                "\x1b[2J\r\t\x7f => \\u001b[2J\\u000d\\u0009\\u007f\n"
-                "\xc2\x9b \xc2\xa0 => \\u009b \xc2\xa0\n"
-                "\xe2\x80\xae \xe2\x81\xa6 \xd8\x9c => \\u202e \\u2066 \\u061c\n"
-                "\xe2\x80\x8b \xe2\x80\xa8 \xef\xbb\xbf => \\u200b \\u2028 \\ufeff\n"
-                "\xf3\xa0\x81\x81 => \\udb40\\udc41\n"
-                "\xff \xc3 => \\ufffd \\ufffd\n");
+    SCRIPT(show, "plain \\ ä € 💡 => plain \\ ä € 💡\n"
+                 "\x1b[2J\r\t\x7f => \\u001b[2J\\u000d\\u0009\\u007f\n"
+                 "\xc2\x9b \xc2\xa0 => \\u009b \xc2\xa0\n"
+                 "\xe2\x80\xae \xe2\x81\xa6 \xd8\x9c => \\u202e \\u2066 \\u061c\n"
+                 "\xe2\x80\x8b \xe2\x80\xa8 \xef\xbb\xbf => \\u200b \\u2028 \\ufeff\n"
+                 "\xf3\xa0\x81\x81 => \\udb40\\udc41\n"
+                 "\xff \xc3 => \\ufffd \\ufffd\n");
     EXPECT_TEXT(text_temp("%s", "\n"), "\\u000a");
 }
 
@@ -61,7 +61,7 @@ TEST(formats_are_those_of_printf_but_count_characters) {
                 "ä   |   ä|   |ä\\u001b");
 }
 
-TEST(times_for_people_are_rounded_down) {
+TEST(human_readable_times_are_rounded_down) {
     static const int64_t us[] = { 0,       999,      1000,     9999, 10000,     999999,    1000000,
                                   1059999, 75000000, -1500000, -300, TIME_PAST, TIME_NEVER };
     struct text out = text_local(200);
@@ -76,14 +76,14 @@ TEST(times_for_people_are_rounded_down) {
 TEST(a_character_is_valid_up_to_the_limits_of_rfc_3629) {
     FOR_EACH (good, "a", "\x7f", "\xc2\x80", "\xdf\xbf", "\xe0\xa0\x80", "\xed\x9f\xbf",
               "\xee\x80\x80", "\xf0\x90\x80\x80", "\xf4\x8f\xbf\xbf") {
-        assert_int_equal(text_character(good, SIZE_MAX), strlen(good));
-        assert_int_equal(text_character(good, strlen(good)), strlen(good));
+        assert_int_equal(text_char_length(good, SIZE_MAX), strlen(good));
+        assert_int_equal(text_char_length(good, strlen(good)), strlen(good));
     }
     FOR_EACH (bad, "\x80", "\xc1\xbf", "\xe0\x9f\xbf", "\xed\xa0\x80", "\xf0\x8f\xbf\xbf",
               "\xf4\x90\x80\x80", "\xf5\x80\x80\x80", "\xc3", "\xe2\x82", "\xe2\x82z") {
-        assert_int_equal(text_character(bad, SIZE_MAX) + text_character(bad, strlen(bad)), 0);
+        assert_int_equal(text_char_length(bad, SIZE_MAX) + text_char_length(bad, strlen(bad)), 0);
     }
-    assert_int_equal(text_character("\xc2\x80", 1), 0);
+    assert_int_equal(text_char_length("\xc2\x80", 1), 0);
 }
 
 /* These read a value and write it back.  One that is refused must leave the result untouched. */
@@ -121,7 +121,7 @@ static void read_percent(const char *string, struct text *out) {
         assert_int_equal(ppm, UNTOUCHED);
 }
 
-static void refuses(void (*read)(const char *, struct text *), const char *string) {
+static void assert_rejected(void (*read)(const char *, struct text *), const char *string) {
     struct text out = text_local(40);
     read(string, &out);
     if (out.length > 0)
@@ -129,59 +129,59 @@ static void refuses(void (*read)(const char *, struct text *), const char *strin
 }
 
 TEST(unsigned_numbers_are_decimal_or_hexadecimal) {
-    STORY(read_unsigned, "0                    => 0\n"
-                         "007                  => 7\n"
-                         "18446744073709551615 => 18446744073709551615\n"
-                         "0XfF                 => 255\n"
-                         "0xabcdefABCDEF       => 188900977659375\n"
-                         "0xffffffffffffffff   => 18446744073709551615\n");
+    SCRIPT(read_unsigned, "0                    => 0\n"
+                          "007                  => 7\n"
+                          "18446744073709551615 => 18446744073709551615\n"
+                          "0XfF                 => 255\n"
+                          "0xabcdefABCDEF       => 188900977659375\n"
+                          "0xffffffffffffffff   => 18446744073709551615\n");
     FOR_EACH (bad, "18446744073709551616", "99999999999999999999999", "0x10000000000000000", "",
               "0xg", "0x@", "0x`", "1x1", "0:", "0/", "0x", "x1", "1x", "a", "-1", "+1", " 1", "1 ")
-        refuses(read_unsigned, bad);
+        assert_rejected(read_unsigned, bad);
 }
 
 TEST(signed_numbers_have_one_sign) {
-    STORY(read_signed, "-0                   => 0\n"
-                       "-5                   => -5\n"
-                       "+10                  => 10\n"
-                       "9223372036854775807  => 9223372036854775807\n"
-                       "-9223372036854775807 => -9223372036854775807\n");
+    SCRIPT(read_signed, "-0                   => 0\n"
+                        "-5                   => -5\n"
+                        "+10                  => 10\n"
+                        "9223372036854775807  => 9223372036854775807\n"
+                        "-9223372036854775807 => -9223372036854775807\n");
     FOR_EACH (bad, "--5", "-", "+", "", "- 5", "5.0", "9223372036854775808")
-        refuses(read_signed, bad);
+        assert_rejected(read_signed, bad);
     struct text lowest = text_local(40);
     text_add_int(&lowest, INT64_MIN);
     EXPECT_TEXT(lowest.data, "-9223372036854775808");
 }
 
 TEST(durations_need_a_unit_and_are_exact_to_the_microsecond) {
-    STORY(read_duration, "0           => 0s\n"
-                         "0s          => 0s\n"
-                         "999us       => 999us\n"
-                         "1000us      => 1ms\n"
-                         "1.5ms       => 1500us\n"
-                         "1.5s        => 1500ms\n"
-                         ".5s         => 500ms\n"
-                         "2.s         => 2s\n"
-                         "1.000001s   => 1000001us\n"
-                         "0.0000019s  => 1us\n"
-                         "1.5m        => 90s\n"
-                         "60m         => 3600s\n"
-                         "5000000000s => 5000000000s\n");
+    SCRIPT(read_duration, "0           => 0s\n"
+                          "0s          => 0s\n"
+                          "999us       => 999us\n"
+                          "1000us      => 1ms\n"
+                          "1.5ms       => 1500us\n"
+                          "1.5s        => 1500ms\n"
+                          ".5s         => 500ms\n"
+                          "2.s         => 2s\n"
+                          "1.000001s   => 1000001us\n"
+                          "0.0000019s  => 1us\n"
+                          "1.5m        => 90s\n"
+                          "60m         => 3600s\n"
+                          "5000000000s => 5000000000s\n");
     FOR_EACH (bad, "5", "s", ".s", "-1s", "+1s", "1 s", "1h", "1S", "1.2.3s", "1e3s", "",
               "99999999999999999999s", "9223372036854775807us")
-        refuses(read_duration, bad);
+        assert_rejected(read_duration, bad);
     EXPECT_TEXT(short_duration(-2500).data, "-2500us");
 }
 
 TEST(percentages_go_from_0_to_100) {
-    STORY(read_percent, "0       => 0 ppm\n"
-                        "12%     => 120000 ppm\n"
-                        "12.5    => 125000 ppm\n"
-                        "0.0001  => 1 ppm\n"
-                        "0.00001 => 0 ppm\n"
-                        "100     => 1000000 ppm\n");
+    SCRIPT(read_percent, "0       => 0 ppm\n"
+                         "12%     => 120000 ppm\n"
+                         "12.5    => 125000 ppm\n"
+                         "0.0001  => 1 ppm\n"
+                         "0.00001 => 0 ppm\n"
+                         "100     => 1000000 ppm\n");
     FOR_EACH (bad, "100.0001", "101%", "-1", "%", "", "5%%", "5 %", "99999999999999999999")
-        refuses(read_percent, bad);
+        assert_rejected(read_percent, bad);
 }
 
 TEST(only_the_given_length_is_read) {
@@ -192,45 +192,46 @@ TEST(only_the_given_length_is_read) {
 }
 
 static void suggest(const char *typed, struct text *out) {
-    static const char *const words[] = { "kill",      "revive",
-                                         "partition", "heal",
-                                         "cut",       "cup",
-                                         "cups",      "abcdefghijklmnopqrstuvwxyzabcdef" };
-    const char *found = text_nearest(typed, words, COUNT_OF(words));
+    static const char *const candidates[] = { "kill",      "revive",
+                                              "partition", "heal",
+                                              "cut",       "cup",
+                                              "cups",      "abcdefghijklmnopqrstuvwxyzabcdef" };
+    const char *found = text_closest_match(typed, candidates, COUNT_OF(candidates));
     text_add(out, found != NULL ? found : "");
-    assert_null(text_nearest(typed, words, 0));
+    assert_null(text_closest_match(typed, candidates, 0));
 }
 
 TEST(only_a_similar_word_is_suggested) {
     FOR_EACH (typed, "kil", "killl", "klil", "kill")
-        STORY(suggest, text_temp("%s => kill", typed));
-    STORY(suggest, "parition  => partition\n"
-                   "partitoin => partition\n"
-                   "reviev    => revive\n"
-                   "Heal      => heal\n"
-                   "cat       => cut\n"
-                   "cup       => cup\n"
-                   "cupss     => cups\n"
-                   "abcdefghijklmnopqrstuvwxyzabcdef => abcdefghijklmnopqrstuvwxyzabcdef\n");
+        SCRIPT(suggest, text_temp("%s => kill", typed));
+    SCRIPT(suggest, "parition  => partition\n"
+                    "partitoin => partition\n"
+                    "reviev    => revive\n"
+                    "Heal      => heal\n"
+                    "cat       => cut\n"
+                    "cup       => cup\n"
+                    "cupss     => cups\n"
+                    "abcdefghijklmnopqrstuvwxyzabcdef => abcdefghijklmnopqrstuvwxyzabcdef\n");
     FOR_EACH (far, "zebra", "x", "", "pqrtxyxzn", "abcdefghijklmnopqrstuvwxyzabcdefg",
               "a word that is far longer than any of them is")
-        refuses(suggest, far);
+        assert_rejected(suggest, far);
 }
 
 /* ---- JSON ---- */
 
 /* The offset of the first wrong byte, or -1.  A sanitizer notices any read beyond the copy. */
-static long json_wrong_at(const char *text, size_t length) {
+static long json_error_offset(const char *text, size_t length) {
     size_t wrong;
     char *copy = memcpy(malloc(length + (length == 0)), text, length);
-    const bool good = json_check(copy, length, &wrong);
+    const bool good = json_validate(copy, length, &wrong);
     free(copy);
     return good ? -1 : (long)wrong;
 }
 
-static long json_value_wrong_at(const char *value) {
+static long json_value_error_offset(const char *value) {
     char text[100];
-    const long at = json_wrong_at(text, (size_t)snprintf(text, sizeof text, "{\"\":%s}", value));
+    const long at =
+        json_error_offset(text, (size_t)snprintf(text, sizeof text, "{\"\":%s}", value));
     return at < 0 ? at : at - (long)strlen("{\"\":");
 }
 
@@ -238,12 +239,12 @@ TEST(json_is_what_rfc_8259_allows) {
     FOR_EACH (good, "{}", "[]", "null", "true", "false", "0", "-0", "-17", "1.5", "1e9", "1E-9",
               "0.25e+3", "\"\"", " \t\r\n[ 1 , { \"a\" : [ ] } ] ", "{\"a\":1,\"a\":2}",
               "\"\\\"\\\\\\/\\b\\f\\n\\r\\t\\u00e4\\uD83D\\uDE00\"", "\"ä 😀 \x7f\"") {
-        if (json_value_wrong_at(good) >= 0)
+        if (json_value_error_offset(good) >= 0)
             fail_msg("%s is refused", good);
     }
 }
 
-TEST(bad_json_is_refused_at_the_first_wrong_byte) {
+TEST(bad_json_is_rejected_at_the_first_wrong_byte) {
     FOR_EACH (marked, "^", "  ^", "nul^", "n^il", "0^0", "0^1", "^+1", "-^", "1.^", "^.5", "1e^",
               "1 ^2", "[1,^]", "[1^", "[1^}", "{\"a\"^}", "{\"a\":^}", "{^a:1}", "{\"a\":1,^}",
               "^'a'", "\"\\^x\"", "\"\\u12^\"", "\"^\n\"", "\"^\xff\"", "\"^\xc0\x80\"",
@@ -251,29 +252,29 @@ TEST(bad_json_is_refused_at_the_first_wrong_byte) {
         char bad[40];
         const int at = (int)strcspn(marked, "^");
         snprintf(bad, sizeof bad, "%.*s%s", at, marked, marked + at + 1);
-        if (json_value_wrong_at(bad) != at)
-            fail_msg("%s: %ld", marked, json_value_wrong_at(bad));
+        if (json_value_error_offset(bad) != at)
+            fail_msg("%s: %ld", marked, json_value_error_offset(bad));
     }
-    assert_int_equal(json_wrong_at("{\0}", 3), 1);
-    assert_int_equal(json_wrong_at(" 17", 3), 1); /* not an object */
-    assert_int_equal(json_wrong_at("{}{}", 4), 2);
+    assert_int_equal(json_error_offset("{\0}", 3), 1);
+    assert_int_equal(json_error_offset(" 17", 3), 1); /* not an object */
+    assert_int_equal(json_error_offset("{}{}", 4), 2);
 }
 
 TEST(json_that_ends_too_early_is_wrong_at_its_end) {
     const char *text = "{\"a\":[1.5,-2e3,true,null,\"\\u00e4ä\"],\"b\":{}}";
     for (size_t end = 0; end < strlen(text); end++)
-        assert_int_equal(json_wrong_at(text, end), end);
-    assert_int_equal(json_wrong_at(text, strlen(text)), -1);
+        assert_int_equal(json_error_offset(text, end), end);
+    assert_int_equal(json_error_offset(text, strlen(text)), -1);
 }
 
-TEST(json_is_nested_only_so_deep) {
+TEST(json_nesting_is_limited) {
     static char text[200000] = "{\"\":";
     const size_t first = strlen(text), lists = JSON_DEPTH_MAX - 1;
     memset(text + first, '[', sizeof text - first);
-    assert_int_equal(json_wrong_at(text, sizeof text), first + lists);
+    assert_int_equal(json_error_offset(text, sizeof text), first + lists);
     memset(text + first + lists, ']', lists);
     text[first + 2 * lists] = '}';
-    assert_int_equal(json_wrong_at(text, first + 2 * lists + 1), -1);
+    assert_int_equal(json_error_offset(text, first + 2 * lists + 1), -1);
 }
 
 static void list_members(const char *json, struct text *out) {
@@ -283,12 +284,12 @@ static void list_members(const char *json, struct text *out) {
         int64_t integer;
         text_add(out, "(");
         if (member.name != NULL)
-            json_string(member.name, out);
-        text_add(out, type == JSON_LIST ? " list " : type == JSON_OBJECT ? " object " : " ");
-        if (type == JSON_FRACTION)
+            json_decode_string(member.name, out);
+        text_add(out, type == JSON_ARRAY ? " list " : type == JSON_OBJECT ? " object " : " ");
+        if (type == JSON_FLOAT)
             text_add(out, "fraction");
         else if (type != JSON_INTEGER)
-            json_quote(member.value, out);
+            json_copy_raw(member.value, out);
         else if (json_integer(member.value, INT64_MIN, INT64_MAX, &integer))
             text_add_int(out, integer);
         else
@@ -299,21 +300,21 @@ static void list_members(const char *json, struct text *out) {
 }
 
 TEST(members_of_json_are_read_one_by_one) {
-    STORY(list_members,
-          " { \"a\" : [ 1 ] , \"\\u0062\":{\"}\":\"]\"},\"c\":-7 } => "
-          "(a list [ 1 ])(b object {\"}\":\"]\"})(c -7)\n"
-          "[ \"x\" , 12,-0.5,1e3 ] => ( \"x\")( 12)( fraction)( fraction)\n"
-          "[9223372036854775807,9223372036854775808] => ( 9223372036854775807)( too big)\n"
-          "{ }\n");
+    SCRIPT(list_members,
+           " { \"a\" : [ 1 ] , \"\\u0062\":{\"}\":\"]\"},\"c\":-7 } => "
+           "(a list [ 1 ])(b object {\"}\":\"]\"})(c -7)\n"
+           "[ \"x\" , 12,-0.5,1e3 ] => ( \"x\")( 12)( fraction)( fraction)\n"
+           "[9223372036854775807,9223372036854775808] => ( 9223372036854775807)( too big)\n"
+           "{ }\n");
 }
 
 static void decodes(const char *json, const char *string) {
     struct text out = text_local(40);
-    json_string(json, &out);
+    json_decode_string(json, &out);
     EXPECT_TEXT(out.data, string);
-    assert_true(json_string_is(json, string));
+    assert_true(json_string_equals(json, string));
     out.data[out.length - 1] = '\0';
-    assert_false(json_string_is(json, out.data) || json_string_is(json, ""));
+    assert_false(json_string_equals(json, out.data) || json_string_equals(json, ""));
 }
 
 TEST(json_strings_are_decoded) {

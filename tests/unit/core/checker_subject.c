@@ -26,27 +26,27 @@ static const struct property_info toy_properties[] = {
 };
 static const struct property_info other_properties[] = { { .name = "thrift" }, { 0 } };
 
-static const struct subject toy = { .exempt_properties = ~PROPERTY_BIT(S2),
+static const struct subject toy = { .exempt_properties = ~PROPERTY_BIT(SINGLE_LEADER),
                                     .has_known_rules = true,
-                                    .own_properties = { toy_properties } };
-static const struct subject twin = { .own_properties = { toy_properties } };
-static const struct subject other = { .own_properties = { other_properties } };
-static const struct subject bare = { .exempt_properties = ~PROPERTY_BIT(S2),
+                                    .custom_properties = { toy_properties } };
+static const struct subject twin = { .custom_properties = { toy_properties } };
+static const struct subject other = { .custom_properties = { other_properties } };
+static const struct subject bare = { .exempt_properties = ~PROPERTY_BIT(SINGLE_LEADER),
                                      .has_known_rules = true };
 
 static void begin(const struct subject *subject) {
     static const struct subject *const list[] = { &bare, &other, &toy, &twin, NULL };
-    subjects_use(list);
+    subjects_register(list);
 
     trace_begin(config_of(3, QUORUM_MAJORITY, (struct timers){ 0 }), put_to_monitor);
     trace.header.subject = subject;
-    judge_from_start(UINT32_MAX);
+    check_from_start(UINT32_MAX);
 }
 
-TEST(own_properties_are_numbered_once_and_apply_to_those_who_bring_them) {
+TEST(custom_properties_are_numbered_once_and_apply_only_to_their_subjects) {
     begin(&toy);
-    assert_int_equal(properties_in_use(), PROPERTY_OWN + 2);
-    assert_int_equal(property_by_name("modesty"), PROPERTY_OWN + 1);
+    assert_int_equal(properties_in_use(), PROPERTY_FIRST_CUSTOM + 2);
+    assert_int_equal(property_by_name("modesty"), PROPERTY_FIRST_CUSTOM + 1);
     assert_int_equal(property_by_name(""), PROPERTY_COUNT);
 
     assert_true(property_applies(property_by_name("modesty"), &twin, QUORUM_NONE));
@@ -56,26 +56,26 @@ TEST(own_properties_are_numbered_once_and_apply_to_those_who_bring_them) {
 
 TEST(a_row_and_one_function_are_enough_for_a_verdict) {
     begin(&toy);
-    JUDGE("0 A starts");
-    JUDGE("0 A wins term 1 until 100");
+    CHECK_LINE("0 A starts");
+    CHECK_LINE("0 A wins term 1 until 100");
     struct verdict verdict = verdict_of(&monitor, trace.now_us, 0);
     assert_string_equal(verdict_reason(&verdict, NULL).data, "no violation");
 
-    JUDGE("200 B wins term 2 until 300 => T1");
+    CHECK_LINE("200 B wins term 2 until 300 => T1");
     verdict = verdict_of(&monitor, trace.now_us, 0);
     assert_int_equal(verdict.exit, EXIT_VIOLATED);
     assert_string_equal(verdict_reason(&verdict, NULL).data, "B has led");
-    assert_int_equal(monitor_open_us(&monitor, trace.now_us), TIME_PAST);
+    assert_int_equal(monitor_pending_until_us(&monitor, trace.now_us), TIME_PAST);
 }
 
-TEST(an_own_property_replaces_none_of_the_usual_ones) {
+TEST(a_custom_property_replaces_no_standard_property) {
     begin(&toy);
-    JUDGE("0 A wins term 1 until 100");
-    JUDGE("99 C wins term 2 until 200 => S2");
+    CHECK_LINE("0 A wins term 1 until 100");
+    CHECK_LINE("99 C wins term 2 until 200 => S2");
 }
 
-TEST(a_subject_without_judges_is_judged_by_its_traits) {
+TEST(a_subject_without_checkers_is_checked_by_its_traits) {
     begin(&bare);
-    JUDGE("0 A wins term 1 until 100");
-    JUDGE("99 B wins term 2 until 200 => S2");
+    CHECK_LINE("0 A wins term 1 until 100");
+    CHECK_LINE("99 B wins term 2 until 200 => S2");
 }

@@ -10,7 +10,7 @@
 
 #include "unit/checker_fixture.h"
 
-static const struct subject *const ways[] = { &subject_program, &subject_system };
+static const struct subject *const subjects[] = { &subject_program, &subject_system };
 static const struct programs usual = { .overlap_us = MS(2000) };
 
 /* A leads in term 5. */
@@ -18,50 +18,51 @@ static void begin(const struct subject *subject, const struct programs *limits) 
     trace_begin_programs(put_to_monitor);
     trace.header.subject = subject;
     trace.header.programs = *limits;
-    judge_from_start(UINT32_MAX);
+    check_from_start(UINT32_MAX);
 
-    JUDGE("0 ABC start\n0 A leads term 5\n0 BC is follower in term 5");
-    if (subject->has_start_up)
+    CHECK_LINE("0 ABC start\n0 A leads term 5\n0 BC is follower in term 5");
+    if (subject->has_startup)
         put_to_monitor(&(struct event){ .kind = EVENT_READY, .node = NODE_NONE });
 }
 
-static void in_each_way(const struct programs *limits, const char *story) {
-    for (size_t i = 0; i < COUNT_OF(ways); i++) {
-        begin(ways[i], limits);
-        STORY(judge, story);
+static void for_each_subject(const struct programs *limits, const char *script) {
+    for (size_t i = 0; i < COUNT_OF(subjects); i++) {
+        begin(subjects[i], limits);
+        SCRIPT(check_line, script);
     }
 }
 
 static void act_on_b(const char *name, enum action_stage stage) {
     struct event event = blank_system_event(SYSTEM_EVENT_ACTION, 1);
-    text_copy(event.own_name, sizeof event.own_name, name);
+    text_copy(event.custom_name, sizeof event.custom_name, name);
     system_event(&event)->action_stage = (uint8_t)stage;
     put_to_monitor(&event);
 }
 
 TEST(a_term_falls_only_with_a_lost_disk) {
-    in_each_way(&usual, "1 wipe C\n"
-                        "1 BC stops\n"
-                        "2 BC starts\n"
-                        "3 C is follower in term 0\n"
-                        "3 B is follower in term 1 => S3\n"
-                        "details => vote and term: B fell from term 5 to 1: it was revived[...]\n"
-                        "4 C is follower in term 7\n"
-                        "1000 C is follower in term 6 => S3\n");
+    for_each_subject(&usual,
+                     "1 wipe C\n"
+                     "1 BC stops\n"
+                     "2 BC starts\n"
+                     "3 C is follower in term 0\n"
+                     "3 B is follower in term 1 => S3\n"
+                     "details => vote and term: B fell from term 5 to 1: it was revived[...]\n"
+                     "4 C is follower in term 7\n"
+                     "1000 C is follower in term 6 => S3\n");
 }
 
 TEST(a_cluster_that_has_lost_its_disks_may_use_a_term_again) {
-    in_each_way(&usual, "1 wipe A B C\n"
-                        "1 ABC stops\n"
-                        "2 ABC starts\n"
-                        "3 B leads term 5\n"
-                        "9000\n");
+    for_each_subject(&usual, "1 wipe A B C\n"
+                             "1 ABC stops\n"
+                             "2 ABC starts\n"
+                             "3 B leads term 5\n"
+                             "9000\n");
 }
 
 TEST(an_old_leader_may_linger_as_long_as_recover_allows_while_it_is_awake) {
     static const struct programs limited = { .recover_us = MS(3000) };
-    in_each_way(&usual, "1 B leads term 6\n60000\n");
-    in_each_way(
+    for_each_subject(&usual, "1 B leads term 6\n60000\n");
+    for_each_subject(
         &limited,
         "1 isolate A\n"
         "1 A pauses\n"
@@ -75,73 +76,73 @@ TEST(an_old_leader_may_linger_as_long_as_recover_allows_while_it_is_awake) {
 
 TEST(an_assumed_limit_runs_only_while_the_old_leader_can_hear_of_the_new) {
     static const struct programs assumed = { .recover_us = MS(3000), .is_recover_assumed = true };
-    in_each_way(&assumed, "1 isolate A\n"
-                          "100 B leads term 6\n"
-                          "9000 heal\n"
-                          "12000\n"
-                          "12000.001 => L1\n");
+    for_each_subject(&assumed, "1 isolate A\n"
+                               "100 B leads term 6\n"
+                               "9000 heal\n"
+                               "12000\n"
+                               "12000.001 => L1\n");
 }
 
-TEST(an_older_term_does_not_excuse_a_valid_lease) {
+TEST(an_older_term_does_not_exempt_a_valid_lease) {
     begin(&subject_program, &usual);
-    STORY(judge, "1 A leads term 5 until 9000\n"
-                 "100 B leads term 6\n"
-                 "2101 => S2\n");
+    SCRIPT(check_line, "1 A leads term 5 until 9000\n"
+                       "100 B leads term 6\n"
+                       "2101 => S2\n");
 }
 
-TEST(numbers_that_are_not_durable_may_fall_and_repeat_but_excuse_no_overlap) {
-    static const struct programs timeline = { .overlap_us = MS(2000), .lacks_durable_terms = true };
+TEST(terms_that_are_not_durable_may_fall_and_repeat_but_exempt_no_overlap) {
+    static const struct programs timeline = { .overlap_us = MS(2000), .has_volatile_terms = true };
     begin(&subject_system, &timeline);
-    STORY(judge, "1 A is follower in term 1\n"
-                 "2 B leads term 5\n"
-                 "1000 C leads term 6\n"
-                 "3001 => S2\n");
+    SCRIPT(check_line, "1 A is follower in term 1\n"
+                       "2 B leads term 5\n"
+                       "1000 C leads term 6\n"
+                       "3001 => S2\n");
 }
 
 TEST(one_poll_that_mixes_an_old_role_with_a_new_term_proves_nothing) {
     begin(&subject_system, &usual);
-    STORY(judge, "100 B leads term 6\n"
-                 "1000 A leads term 6\n"
-                 "1200 A is follower in term 6\n"
-                 "2000 C leads term 6\n");
-    assert_int_equal(monitor_open_us(&monitor, MS(2000)), MS(2500));
-    STORY(judge, "9000 => S1\n"
-                 "when => 2500001 us\n");
+    SCRIPT(check_line, "100 B leads term 6\n"
+                       "1000 A leads term 6\n"
+                       "1200 A is follower in term 6\n"
+                       "2000 C leads term 6\n");
+    assert_int_equal(monitor_pending_until_us(&monitor, MS(2000)), MS(2500));
+    SCRIPT(check_line, "9000 => S1\n"
+                       "when => 2500001 us\n");
 }
 
 TEST(a_polled_term_may_be_lost_before_it_has_reached_the_disk) {
     begin(&subject_system, &usual);
-    STORY(judge, "1 disk B hangs\n"
-                 "2 B is candidate in term 6\n"
-                 "5000 C is candidate in term 6\n"
-                 "5001 BC stops\n"
-                 "6000 BC starts\n"
-                 "6001 BC is starting in term 0\n"
-                 "7000 BC is follower in term 5\n"
-                 "7001 B is follower in term 4 => S3\n");
+    SCRIPT(check_line, "1 disk B hangs\n"
+                       "2 B is candidate in term 6\n"
+                       "5000 C is candidate in term 6\n"
+                       "5001 BC stops\n"
+                       "6000 BC starts\n"
+                       "6001 BC is starting in term 0\n"
+                       "7000 BC is follower in term 5\n"
+                       "7001 B is follower in term 4 => S3\n");
 }
 
 TEST(a_polled_node_may_report_zero_only_while_it_shuts_down) {
     begin(&subject_system, &usual);
-    STORY(judge, "1 shutdown B\n"
-                 "2 B is follower in term 0\n"
-                 "3 C is follower in term 0 => S3\n"
-                 "2000 B stops\n"
-                 "3000 B starts\n"
-                 "3001 B is follower in term 0 => S3\n");
+    SCRIPT(check_line, "1 shutdown B\n"
+                       "2 B is follower in term 0\n"
+                       "3 C is follower in term 0 => S3\n"
+                       "2000 B stops\n"
+                       "3000 B starts\n"
+                       "3001 B is follower in term 0 => S3\n");
 }
 
 TEST(an_action_other_than_resign_may_replace_the_data_of_its_node) {
     begin(&subject_system, &usual);
     act_on_b("resign", ACTION_BEGAN);
     act_on_b("resign", ACTION_DONE);
-    JUDGE("1 B is follower in term 4 => S3");
+    CHECK_LINE("1 B is follower in term 4 => S3");
 
     act_on_b("restore", ACTION_BEGAN);
-    JUDGE("2 B is candidate in term 9\n3000");
+    CHECK_LINE("2 B is candidate in term 9\n3000");
     act_on_b("restore", ACTION_DONE);
-    STORY(judge, "4000 B is follower in term 2\n"
-                 "5000 B is follower in term 1 => S3\n");
+    SCRIPT(check_line, "4000 B is follower in term 2\n"
+                       "5000 B is follower in term 1 => S3\n");
 }
 
 static void acknowledge(uint8_t node, int from_ms, int until_ms) {
@@ -159,16 +160,16 @@ TEST(the_times_of_two_writers_add_up_until_the_next_fault) {
 
     for (int has_fault = 0; has_fault < 2; has_fault++) {
         begin(&subject_system, &limits);
-        JUDGE("1000 B leads term 6\n2500");
+        CHECK_LINE("1000 B leads term 6\n2500");
         acknowledge(A, 0, 2500);
         acknowledge(B, 1000, 2500);
-        JUDGE("2500 A is follower in term 6\n4000");
+        CHECK_LINE("2500 A is follower in term 6\n4000");
         acknowledge(B, 2500, 4000);
 
-        JUDGE(has_fault ? "4000 cut B C" : "4000 heal");
-        JUDGE("5000 C leads term 7\n6500");
+        CHECK_LINE(has_fault ? "4000 cut B C" : "4000 heal");
+        CHECK_LINE("5000 C leads term 7\n6500");
         acknowledge(B, 4000, 6500);
         acknowledge(C, 5000, 6500);
-        assert_int_equal(monitor.state.broken[PROPERTY_S2], !has_fault);
+        assert_int_equal(monitor.state.violation_counts[PROPERTY_SINGLE_LEADER], !has_fault);
     }
 }

@@ -12,100 +12,101 @@
 
 #include "unit/notation.h"
 
-static struct ring ring;
-static struct frame sent[2], kept[10];
-static int copies, kept_count;
+static struct network network;
+static struct frame sent[2], saved[10];
+static int copies, saved_count;
 
-static bool carry(struct ring *self, const struct frame *frame) {
+static bool transmit(struct network *self, const struct frame *frame) {
     sent[copies++] = *frame;
     return true;
 }
 
-static void ignore(struct ring *self, uint8_t node, const struct frame *frame) {}
+static void ignore(struct network *self, uint8_t node, const struct frame *frame) {}
 
 /* A hop takes 1. */
-static void silent_ring(void) {
+static void silent_network(void) {
     static struct rng chance;
-    static struct node_kind silent = { .take = ignore };
-    ring_init(&ring, &(struct elect_config){ .nodes = 3, .timers.hop_us = MS(1) });
+    static struct node_kind silent = { .receive = ignore };
+    network_init(&network, &(struct elect_config){ .nodes = 3, .timers.hop_us = MS(1) });
     rng_init(&chance, 7);
-    ring.kind = &silent;
-    ring.rng = &chance;
-    ring.transport = carry;
-    ring.node[A].alive = ring.node[B].alive = true;
-    kept_count = 0;
+    network.kind = &silent;
+    network.rng = &chance;
+    network.transport = transmit;
+    network.node[A].alive = network.node[B].alive = true;
+    saved_count = 0;
 }
 
 static int send(uint8_t from, uint8_t to) {
     copies = 0;
-    (void)ring_send(&ring, to, &(struct message){ .from = from }, NULL);
+    (void)network_send(&network, to, &(struct message){ .from = from }, NULL);
     return copies;
 }
 
 /* A command, `send X Y`, or `deliver N` for the N-th that was sent. */
 static void step(const char *line, struct text *out) {
     struct command command;
-    if (take(&line, "send")) {
+    if (consume(&line, "send")) {
         assert_int_equal(send(node_of(line), node_of(line + 2)), 1);
-        kept[kept_count++] = sent[0];
+        saved[saved_count++] = sent[0];
         text_addf(out, "due at %s", ms_of(sent[0].due_us).data);
-    } else if (take(&line, "deliver")) {
-        text_add(out, ring_receive(&ring, &kept[take_number(&line) - 1]) ? "arrives" : "is lost");
+    } else if (consume(&line, "deliver")) {
+        text_add(out, network_receive(&network, &saved[consume_number(&line) - 1]) ? "arrives"
+                                                                                   : "is lost");
     } else {
         assert_true(command_parse(line, 3, &command));
-        ring_command(&ring, &command);
+        network_command(&network, &command);
     }
 }
 
 TEST(a_message_is_due_after_a_hop_and_the_delay_of_its_link) {
-    silent_ring();
-    STORY(step, "send A B => due at 1\n"
-                "delay 5ms A > B\n"
-                "send A B => due at 6\n"
-                "send B A => due at 1\n"
-                "send A C => due at 1\n"
-                "delay 1ms\n"
-                "send B C => due at 2\n");
+    silent_network();
+    SCRIPT(step, "send A B => due at 1\n"
+                 "delay 5ms A > B\n"
+                 "send A B => due at 6\n"
+                 "send B A => due at 1\n"
+                 "send A C => due at 1\n"
+                 "delay 1ms\n"
+                 "send B C => due at 2\n");
 }
 
 TEST(a_message_does_not_overtake_when_the_delay_falls_unless_a_cut_came_between) {
-    silent_ring();
-    STORY(step, "delay 5ms\n"
-                "send A B => due at 6\n"
-                "delay 0\n"
-                "send A B => due at 6\n"
-                "cut A > B\n"
-                "heal\n"
-                "send A B => due at 1\n");
+    silent_network();
+    SCRIPT(step, "delay 5ms\n"
+                 "send A B => due at 6\n"
+                 "delay 0\n"
+                 "send A B => due at 6\n"
+                 "cut A > B\n"
+                 "heal\n"
+                 "send A B => due at 1\n");
 }
 
 TEST(a_cut_loses_what_was_sent_before_it_even_once_it_is_healed) {
-    silent_ring();
-    STORY(step, "send A B => due at 1\n"
-                "send B A => due at 1\n"
-                "cut A > B\n"
-                "send A B => due at 1\n"
-                "deliver 3 => is lost\n"
-                "deliver 2 => arrives\n"
-                "heal A B\n"
-                "deliver 1 => is lost\n"
-                "deliver 3 => arrives\n");
+    silent_network();
+    SCRIPT(step, "send A B => due at 1\n"
+                 "send B A => due at 1\n"
+                 "cut A > B\n"
+                 "send A B => due at 1\n"
+                 "deliver 3 => is lost\n"
+                 "deliver 2 => arrives\n"
+                 "heal A B\n"
+                 "deliver 1 => is lost\n"
+                 "deliver 3 => arrives\n");
 }
 
 TEST(a_reordered_message_waits_longer_but_holds_no_other_back) {
-    silent_ring();
-    STORY(step, "reorder 100");
+    silent_network();
+    SCRIPT(step, "reorder 100");
     for (int i = 0; i < 50; i++) {
         assert_true(send(A, B) == 1 && sent[0].reordered);
         assert_uint_in_range(sent[0].due_us, MS(1) + 1, MS(5));
     }
-    STORY(step, "reorder 0\nsend A B => due at 1");
+    SCRIPT(step, "reorder 0\nsend A B => due at 1");
 }
 
 static int copies_of_a_thousand(const char *fault) {
     int sum = 0;
-    silent_ring();
-    STORY(step, fault);
+    silent_network();
+    SCRIPT(step, fault);
     for (int i = 0; i < 1000; i++)
         sum += send(A, B);
     return sum;
@@ -143,7 +144,7 @@ TEST(never_and_past_are_the_same_on_every_clock) {
     assert_int_equal(node_clock_cluster(&clock, TIME_PAST), TIME_PAST);
 }
 
-TEST(cluster_is_the_earliest_time_at_which_local_is_reached) {
+TEST(cluster_time_is_the_earliest_time_at_which_a_local_time_is_reached) {
     struct rng chance;
     rng_init(&chance, 1);
     for (int i = 0; i < 20000; i++) {
@@ -154,10 +155,10 @@ TEST(cluster_is_the_earliest_time_at_which_local_is_reached) {
         const int64_t t_us = rng_below(&chance, 2000000000);
         const int64_t local_us = node_clock_local(&clock, t_us);
         assert_true(node_clock_cluster(&clock, local_us) <= t_us);
-        const int64_t wanted_us = rng_below(&chance, 2000000000);
-        const int64_t at_us = node_clock_cluster(&clock, wanted_us);
-        assert_true(node_clock_local(&clock, at_us) >= wanted_us);
-        assert_true(node_clock_local(&clock, at_us - 1) < wanted_us);
+        const int64_t expected_us = rng_below(&chance, 2000000000);
+        const int64_t at_us = node_clock_cluster(&clock, expected_us);
+        assert_true(node_clock_local(&clock, at_us) >= expected_us);
+        assert_true(node_clock_local(&clock, at_us - 1) < expected_us);
     }
 }
 

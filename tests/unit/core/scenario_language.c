@@ -21,11 +21,11 @@
 #include "unit/test.h"
 
 /* "4 nodes: ..." before a line; the default is 5. */
-static uint8_t take_nodes(const char **line) {
-    if (strlen(*line) < 2 || !text_starts(*line + 2, "nodes: "))
+static uint8_t consume_nodes(const char **line) {
+    if (strlen(*line) < 2 || !text_starts_with(*line + 2, "nodes: "))
         return 5;
-    const uint8_t nodes = (uint8_t)take_number(line);
-    assert_true(take(line, "nodes:"));
+    const uint8_t nodes = (uint8_t)consume_number(line);
+    assert_true(consume(line, "nodes:"));
     return nodes;
 }
 
@@ -47,7 +47,7 @@ static void is_canonical(const char *text) {
 }
 
 static void reprint(const char *line, struct text *out) {
-    const uint8_t nodes = take_nodes(&line);
+    const uint8_t nodes = consume_nodes(&line);
     struct statement statement;
     struct statement_error error;
     if (statement_parse(line, strlen(line), nodes, &statement, &error))
@@ -113,24 +113,24 @@ TEST(every_form_of_line_in_a_lesson_is_printed_as_it_was_read) {
 }
 
 TEST(blanks_comments_and_order_do_not_matter) {
-    STORY(reprint, "  kill\t C   A  # both             => kill A C\n"
-                   "kill all leader B                  => kill B leader all\n"
-                   "partition majority next A|minority => partition A next majority | minority\n"
-                   "partition E D|C B|A                => partition D E | B C | A\n"
-                   "cut others>leader                  => cut others > leader\n"
-                   "cut A>B                            => cut A > B\n"
-                   "loss 25% A > B                     => loss 25 A > B\n"
-                   "delay 2.50P                        => delay 2.5P\n"
-                   "delay 0.5s                         => delay 500ms\n"
-                   "delay 0                            => delay 0s\n"
-                   "clock A +3600s                     => clock A +1h\n"
-                   "clock leader -1.5d                 => clock leader -36h\n"
-                   "clock A B -0.25s                   => clock A B -250ms\n"
-                   "clock all resync                   => clock all resync\n"
-                   "drift A +20                        => drift A 0.002%\n"
-                   "expect term A>=3 within 1000ms     => expect term A >= 3 within 1s\n"
-                   "wait key                           => wait key Enter\n"
-                   "note a\tb # why                    => note a b\n");
+    SCRIPT(reprint, "  kill\t C   A  # both             => kill A C\n"
+                    "kill all leader B                  => kill B leader all\n"
+                    "partition majority next A|minority => partition A next majority | minority\n"
+                    "partition E D|C B|A                => partition D E | B C | A\n"
+                    "cut others>leader                  => cut others > leader\n"
+                    "cut A>B                            => cut A > B\n"
+                    "loss 25% A > B                     => loss 25 A > B\n"
+                    "delay 2.50P                        => delay 2.5P\n"
+                    "delay 0.5s                         => delay 500ms\n"
+                    "delay 0                            => delay 0s\n"
+                    "clock A +3600s                     => clock A +1h\n"
+                    "clock leader -1.5d                 => clock leader -36h\n"
+                    "clock A B -0.25s                   => clock A B -250ms\n"
+                    "clock all resync                   => clock all resync\n"
+                    "drift A +20                        => drift A 0.002%\n"
+                    "expect term A>=3 within 1000ms     => expect term A >= 3 within 1s\n"
+                    "wait key                           => wait key Enter\n"
+                    "note a\tb # why                    => note a b\n");
 }
 
 #define COMMAND_WORDS                                                                              \
@@ -142,128 +142,129 @@ TEST(blanks_comments_and_order_do_not_matter) {
     COMMAND_WORDS ", read, expect, say, ask, wait, choice, answer, riddle, stop-clock, slow or "   \
                   "end"
 #define NODE_WORDS "a node (A to E), leader, follower, next, others, minority, majority, store"
-#define WHO "one of " NODE_WORDS " or all"
+#define ANY_SELECTOR "one of " NODE_WORDS " or all"
 #define CONDITION_LIST                                                                             \
     "leader, no leader, single leader, agreement, ready, stable, role, term, lease, "              \
     "violation"
 #define ENDS "the line ends here, but expected "
 
-TEST(an_unknown_or_missing_word_is_reported_with_those_that_fit) {
-    STORY(reprint,
-          "pratition A | B => 1: unknown word `pratition`; did you mean `partition`? [...]\n"
-          "KILL A => 1: unknown word `KILL`; did you mean `kill`? expected " ALL_WORDS "\n"
-          "xyzzy => 1: expected " ALL_WORDS ", not `xyzzy`\n"
-          " => 1: " ENDS ALL_WORDS "\n"
-          "   # nothing => 1: " ENDS ALL_WORDS "\n"
-          "ask => 4: " ENDS COMMAND_WORDS " or read\n"
-          "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or read, not `expect`\n"
-          "until leader => 1: `until` stops the dashboard's clock; a scenario has `wait`\n"
-          "end now => 5: unexpected `now`: expected the end of the line\n"
-          "note => 5: " ENDS "a text\n");
+TEST(an_unknown_or_missing_word_is_reported_with_the_valid_words) {
+    SCRIPT(reprint,
+           "pratition A | B => 1: unknown word `pratition`; did you mean `partition`? [...]\n"
+           "KILL A => 1: unknown word `KILL`; did you mean `kill`? expected " ALL_WORDS "\n"
+           "xyzzy => 1: expected " ALL_WORDS ", not `xyzzy`\n"
+           " => 1: " ENDS ALL_WORDS "\n"
+           "   # nothing => 1: " ENDS ALL_WORDS "\n"
+           "ask => 4: " ENDS COMMAND_WORDS " or read\n"
+           "ask expect leader within 1s => 5: expected " COMMAND_WORDS " or read, not `expect`\n"
+           "until leader => 1: `until` stops the dashboard's clock; a scenario has `wait`\n"
+           "end now => 5: unexpected `now`: expected the end of the line\n"
+           "note => 5: " ENDS "a text\n");
 }
 
 TEST(a_wrong_node_or_link_is_reported_at_its_column) {
-    STORY(reprint,
-          "kill => 5: " ENDS WHO "\n"
-          "kill a => 6: node names are capital letters: `A`\n"
-          "kill F => 6: there is no node `F`: the nodes are A to E\n"
-          "kill AB => 6: separate the names: `A B`\n"
-          "kill A A => 8: `A` is named twice\n"
-          "kill laeder => 6: unknown word `laeder`; did you mean `leader`? expected " WHO "\n"
-          "kill A before-write => 8: [...], all, mid-answer or the end of the line, not "
-          "`before-write`\n"
-          "pause A before-write B => 22: unexpected `B`: expected the end of the line\n"
-          "partition A B | => 16: " ENDS WHO "\n"
-          "partition A | | B => 15: expected " WHO ", not `|`\n"
-          "partition A | A => 15: `A` is named twice\n"
-          "partition A B C D E | => 22: " ENDS
-          "one of leader, follower, next, others, [...] or all\n"
-          "partition leader | B leader => 22: [...] E), follower, [...], | or [...], not `leader`\n"
-          "reset A => 8: " ENDS WHO "\n"
-          "reset A > B => 9: expected " WHO ", not `>`\n"
-          "cut A => 6: " ENDS "one of >, " NODE_WORDS " or all\n"
-          "cut others > others => 14: [...], next, minority, majority, store or all, not `others`\n"
-          "cut A A => 7: `A` is named twice\n"
-          "cut A > B C => 11: unexpected `C`: expected the end of the line\n"
-          "cut A -> B => 7: unknown word `-`; did you mean `>`? expected one of >, [...]\n"
-          "delay 4ms A B => 13: expected `>`, not `B`\n");
+    SCRIPT(
+        reprint,
+        "kill => 5: " ENDS ANY_SELECTOR "\n"
+        "kill a => 6: node names are capital letters: `A`\n"
+        "kill F => 6: there is no node `F`: the nodes are A to E\n"
+        "kill AB => 6: separate the names: `A B`\n"
+        "kill A A => 8: `A` is named twice\n"
+        "kill laeder => 6: unknown word `laeder`; did you mean `leader`? expected " ANY_SELECTOR
+        "\n"
+        "kill A before-write => 8: [...], all, mid-answer or the end of the line, not "
+        "`before-write`\n"
+        "pause A before-write B => 22: unexpected `B`: expected the end of the line\n"
+        "partition A B | => 16: " ENDS ANY_SELECTOR "\n"
+        "partition A | | B => 15: expected " ANY_SELECTOR ", not `|`\n"
+        "partition A | A => 15: `A` is named twice\n"
+        "partition A B C D E | => 22: " ENDS "one of leader, follower, next, others, [...] or all\n"
+        "partition leader | B leader => 22: [...] E), follower, [...], | or [...], not `leader`\n"
+        "reset A => 8: " ENDS ANY_SELECTOR "\n"
+        "reset A > B => 9: expected " ANY_SELECTOR ", not `>`\n"
+        "cut A => 6: " ENDS "one of >, " NODE_WORDS " or all\n"
+        "cut others > others => 14: [...], next, minority, majority, store or all, not `others`\n"
+        "cut A A => 7: `A` is named twice\n"
+        "cut A > B C => 11: unexpected `C`: expected the end of the line\n"
+        "cut A -> B => 7: unknown word `-`; did you mean `>`? expected one of >, [...]\n"
+        "delay 4ms A B => 13: expected `>`, not `B`\n");
 }
 
 TEST(a_wrong_amount_is_reported_with_its_range) {
-    STORY(reprint,
-          "delay          => 6: " ENDS "a duration such as 200ms or 1.5s\n"
-          "delay 40       => 7: `40` needs a unit: us, ms, s or m\n"
-          "delay -4       => 7: `-4` is not a duration: it cannot be negative\n"
-          "delay 4h       => 7: expected a duration such as 200ms or 1.5s, not `4h`\n"
-          "delay 4p       => 7: expected a duration such as 200ms or 1.5s, not `4p`\n"
-          "delay 1000.1P  => 7: too long: expected at most 1000 of a timer\n"
-          "delay 1000001s => 7: too long: expected at most 1000000s\n"
-          "loss 101       => 6: expected a percentage from 0 to 100, not `101`\n"
-          "loss ten       => 6: expected a percentage from 0 to 100, not `ten`\n"
-          "clock A 1h     => 9: a step has a sign, a number and a unit [...] such as +1h or -90s\n"
-          "clock A +5     => 9: a step has a sign, a number and a unit [...]\n"
-          "clock A -2P    => 9: a step has a sign, a number and a unit [...]\n"
-          "clock A +0s    => 9: a step of 0 does nothing; `resync` restores the true time\n"
-          "clock A -10001d => 9: too far: expected at most 10000d\n"
-          "clock A        => 8: " ENDS "[...]resync or a step such as +1h or -90s\n"
-          "drift 5        => 7: expected " WHO ", not `5`\n"
-          "drift A        => 8: " ENDS "one of " NODE_WORDS ", all or a clock error [...]\n"
-          "drift A 900001 => 9: [...] a clock error from -90% to 90%, not `900001`\n");
+    SCRIPT(reprint,
+           "delay          => 6: " ENDS "a duration such as 200ms or 1.5s\n"
+           "delay 40       => 7: `40` needs a unit: us, ms, s or m\n"
+           "delay -4       => 7: `-4` is not a duration: it cannot be negative\n"
+           "delay 4h       => 7: expected a duration such as 200ms or 1.5s, not `4h`\n"
+           "delay 4p       => 7: expected a duration such as 200ms or 1.5s, not `4p`\n"
+           "delay 1000.1P  => 7: too long: expected at most 1000 of a timer\n"
+           "delay 1000001s => 7: too long: expected at most 1000000s\n"
+           "loss 101       => 6: expected a percentage from 0 to 100, not `101`\n"
+           "loss ten       => 6: expected a percentage from 0 to 100, not `ten`\n"
+           "clock A 1h     => 9: a step has a sign, a number and a unit [...] such as +1h or -90s\n"
+           "clock A +5     => 9: a step has a sign, a number and a unit [...]\n"
+           "clock A -2P    => 9: a step has a sign, a number and a unit [...]\n"
+           "clock A +0s    => 9: a step of 0 does nothing; `resync` restores the true time\n"
+           "clock A -10001d => 9: too far: expected at most 10000d\n"
+           "clock A        => 8: " ENDS "[...]resync or a step such as +1h or -90s\n"
+           "drift 5        => 7: expected " ANY_SELECTOR ", not `5`\n"
+           "drift A        => 8: " ENDS "one of " NODE_WORDS ", all or a clock error [...]\n"
+           "drift A 900001 => 9: [...] a clock error from -90% to 90%, not `900001`\n");
 }
 
 TEST(a_wrong_expectation_is_reported_at_its_column) {
-    STORY(reprint,
-          "expect => 7: " ENDS "one of " CONDITION_LIST
-          ", write refused, outage below, never leader, no split brain, writes, fenced, "
-          "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
-          "nothing lost, no stale reads, app settled, job, served or steady\n"
-          "wait => 5: " ENDS "one of key, " CONDITION_LIST
-          ", write refused, writes, nothing lost, app settled, job, served or steady\n"
-          "wait stable => 12: " ENDS "`for`\n"
-          "expect no => 10: " ENDS
-          "one of leader, split brain, writes, log, new log or stale reads\n"
-          "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
-          "line, not `B`\n"
-          "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
-          "end of the line\n"
-          "expect leader in within 1s => 18: expected " WHO ", not `within`\n"
-          "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
-          "expect stable within 1s => 15: expected `for`, not `within`\n"
-          "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
-          "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
-          "expect violation luck within 1s => 18: expected one of election-safety, "
-          "single-leader, [...]at-most-once, at-least-once, store-durability, within, for or the "
-          "end of the line, not `luck`\n");
+    SCRIPT(reprint,
+           "expect => 7: " ENDS "one of " CONDITION_LIST
+           ", write refused, outage below, never leader, no split brain, writes, fenced, "
+           "never fenced, no writes, log, no log, no new log, action succeeds, action fails, "
+           "nothing lost, no stale reads, app settled, job, served or steady\n"
+           "wait => 5: " ENDS "one of key, " CONDITION_LIST
+           ", write refused, writes, nothing lost, app settled, job, served or steady\n"
+           "wait stable => 12: " ENDS "`for`\n"
+           "expect no => 10: " ENDS
+           "one of leader, split brain, writes, log, new log or stale reads\n"
+           "expect leader A B within 1s => 17: expected one of in, within, for or the end of the "
+           "line, not `B`\n"
+           "expect leader withn 1s => 15: [...] mean `within`? [...], all, in, within, for or the "
+           "end of the line\n"
+           "expect leader in within 1s => 18: expected " ANY_SELECTOR ", not `within`\n"
+           "expect agreement within => 24: " ENDS "a duration such as 200ms or 1.5s\n"
+           "expect stable within 1s => 15: expected `for`, not `within`\n"
+           "expect term A > 3 within 1s => 15: unknown word `>`; did you mean `>=`? [...]\n"
+           "expect term A >= 0 within 1s => 18: expected a term from 1 to 4294967295, not `0`\n"
+           "expect violation luck within 1s => 18: expected one of election-safety, "
+           "single-leader, [...]at-most-once, at-least-once, store-durability, within, for or the "
+           "end of the line, not `luck`\n");
 }
 
-TEST(bad_utf8_control_characters_and_bad_json_are_refused) {
-    STORY(reprint, "kill \xFF => 6: not UTF-8: byte 0xff\n"
-                   "note é\xC0\xAF => 7: not UTF-8: byte 0xc0\n"
-                   "note \xED\xA0\x80 => 6: not UTF-8: byte 0xed\n"
-                   "note \xE2\x82 => 6: not UTF-8: byte 0xe2\n"
-                   "note \x1B[2J => 6: a control character: \\u001b\n"
-                   "note \xC2\x9B => 6: a control character: \\u009b\n"
-                   "note a\rb => 7: a control character: \\u000d\n"
-                   "tell A {\"type\":\"x\",} => 20: this is not JSON: unexpected `}`\n"
-                   "tell A {\"type\":\"x\" => 19: this is not JSON: it ends too early\n"
-                   "tell A {\"type\":\"x\"} B => 21: this is not JSON: unexpected `B`\n"
-                   "tell A {\"kind\":\"x\"} => 8: the message needs a \"type\", such as [...]\n"
-                   "tell A {\"type\":3} => 8: the message needs a \"type\", such as [...]\n");
+TEST(bad_utf8_control_characters_and_bad_json_are_rejected) {
+    SCRIPT(reprint, "kill \xFF => 6: not UTF-8: byte 0xff\n"
+                    "note é\xC0\xAF => 7: not UTF-8: byte 0xc0\n"
+                    "note \xED\xA0\x80 => 6: not UTF-8: byte 0xed\n"
+                    "note \xE2\x82 => 6: not UTF-8: byte 0xe2\n"
+                    "note \x1B[2J => 6: a control character: \\u001b\n"
+                    "note \xC2\x9B => 6: a control character: \\u009b\n"
+                    "note a\rb => 7: a control character: \\u000d\n"
+                    "tell A {\"type\":\"x\",} => 20: this is not JSON: unexpected `}`\n"
+                    "tell A {\"type\":\"x\" => 19: this is not JSON: it ends too early\n"
+                    "tell A {\"type\":\"x\"} B => 21: this is not JSON: unexpected `B`\n"
+                    "tell A {\"kind\":\"x\"} => 8: the message needs a \"type\", such as [...]\n"
+                    "tell A {\"type\":3} => 8: the message needs a \"type\", such as [...]\n");
 }
 
-TEST(a_long_note_is_refused_and_a_long_word_is_quoted_in_part) {
+TEST(a_long_note_is_rejected_and_a_long_word_is_quoted_in_part) {
     static char x[5000];
     struct text out = text_local(STATEMENT_MESSAGE_BYTES + 9);
     memset(x, 'x', sizeof x - 1);
     is_canonical(text_temp("note %.175s", x));
-    STORY(reprint, text_temp("note %.176s => 6: [...]: expected at most 175 bytes, not 176", x));
+    SCRIPT(reprint, text_temp("note %.176s => 6: [...]: expected at most 175 bytes, not 176", x));
     reprint(x, &out);
     EXPECT_TEXT(out.data, text_temp("[...], not `%.40s...`", x));
 }
 
 /* As a file is checked: the size of the ring is known only after it was read. */
 static void check_size(const char *line, struct text *out) {
-    const uint8_t nodes = take_nodes(&line);
+    const uint8_t nodes = consume_nodes(&line);
     struct reader in;
     struct statement statement;
     struct statement_error error;
@@ -275,20 +276,20 @@ static void check_size(const char *line, struct text *out) {
         text_addf(out, "%u: %s", error.column, error.message);
 }
 
-TEST(a_ring_that_is_too_small_for_a_statement_is_refused) {
-    STORY(check_size,
-          "5 nodes: partition A B | E D => ok\n"
-          "4 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to D\n"
-          "3 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to C\n"
-          "3 nodes: partition minority | majority => ok\n"
-          "2 nodes: partition minority | majority => 1: `minority` is nobody in a ring of 2[...]\n"
-          "2 nodes: expect no leader in minority within 1s => 1: `minority` is nobody [...]\n"
-          "2 nodes: cut majority > minority => 1: `minority` is nobody [...]\n"
-          "2 nodes: kill A minority => ok\n"
-          "5 nodes: partition others | next => 1: nobody is left for group 2: [...]\n"
-          "5 nodes: partition others | next A => ok\n"
-          "5 nodes: partition minority | leader => ok\n");
-    STORY(
+TEST(a_ring_that_is_too_small_for_a_statement_is_rejected) {
+    SCRIPT(check_size,
+           "5 nodes: partition A B | E D => ok\n"
+           "4 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to D\n"
+           "3 nodes: partition A B | E D => 17: there is no node `E`: the nodes are A to C\n"
+           "3 nodes: partition minority | majority => ok\n"
+           "2 nodes: partition minority | majority => 1: `minority` is nobody in a ring of 2[...]\n"
+           "2 nodes: expect no leader in minority within 1s => 1: `minority` is nobody [...]\n"
+           "2 nodes: cut majority > minority => 1: `minority` is nobody [...]\n"
+           "2 nodes: kill A minority => ok\n"
+           "5 nodes: partition others | next => 1: nobody is left for group 2: [...]\n"
+           "5 nodes: partition others | next A => ok\n"
+           "5 nodes: partition minority | leader => ok\n");
+    SCRIPT(
         reprint,
         "2 nodes: kill minority => 1: `minority` is nobody in a ring of 2 nodes; try `old-leader`");
 }
@@ -298,64 +299,65 @@ static void applies_to(const char *line, struct text *out) {
     const struct trace_header election = { .subject = &subject_builtin };
     const struct trace_header programs = { .subject = &subject_program };
     struct statement_error error;
-    if (statement_suits(&statement, &election, &error))
+    if (statement_validate(&statement, &election, &error))
         text_add(out, "built-in");
-    if (statement_suits(&statement, &programs, &error))
+    if (statement_validate(&statement, &programs, &error))
         text_add(out, out->length > 0 ? ", programs" : "programs");
 }
 
 TEST(some_statements_are_only_for_programs_and_some_only_for_the_built_in_election) {
-    STORY(applies_to, "kill leader                       => built-in, programs\n"
-                      "expect role A candidate within 1s => built-in, programs\n"
-                      "expect violation single-leader within 1s     => built-in, programs\n"
-                      "expect violation within 1s        => built-in, programs\n"
-                      "tell A {\"type\":\"x\"}           => programs\n"
-                      "ask tell A {\"type\":\"x\"}       => programs\n"
-                      "expect role A broken within 1s    => programs\n"
-                      "disk A fails                      => programs\n"
-                      "pause A before-write                  => built-in\n"
-                      "expect write refused within 1s    => built-in\n"
-                      "wait role A pre-candidate              => built-in\n"
-                      "expect violation lease-within-votes within 1s     => built-in\n");
+    SCRIPT(applies_to, "kill leader                       => built-in, programs\n"
+                       "expect role A candidate within 1s => built-in, programs\n"
+                       "expect violation single-leader within 1s     => built-in, programs\n"
+                       "expect violation within 1s        => built-in, programs\n"
+                       "tell A {\"type\":\"x\"}           => programs\n"
+                       "ask tell A {\"type\":\"x\"}       => programs\n"
+                       "expect role A broken within 1s    => programs\n"
+                       "disk A fails                      => programs\n"
+                       "pause A before-write                  => built-in\n"
+                       "expect write refused within 1s    => built-in\n"
+                       "wait role A pre-candidate              => built-in\n"
+                       "expect violation lease-within-votes within 1s     => built-in\n");
 }
 
-static void suits_bare_subject(const char *line, struct text *out) {
+static void applies_to_bare_subject(const char *line, struct text *out) {
     const struct subject bare = { .name = "bare" };
     const struct statement statement = parsed(line);
     struct statement_error error;
-    const bool suits =
-        statement_suits(&statement, &(struct trace_header){ .subject = &bare }, &error);
-    text_add(out, suits ? "suits" : error.message);
+    const bool is_supported =
+        statement_validate(&statement, &(struct trace_header){ .subject = &bare }, &error);
+    text_add(out, is_supported ? "suits" : error.message);
 }
 
-TEST(a_subject_without_parts_refuses_what_others_bring_with_their_hint) {
-    STORY(suits_bare_subject, "kill leader => suits\n"
-                              "expect no split brain => suits\n"
-                              "wipe A => the nodes of this run do not support this\n"
-                              "shutdown A => this is for real systems [...]\n"
-                              "read => this is for real systems [...]\n"
-                              "block A => only real systems have ports[...]\n"
-                              "wait writes => this is for real systems [...]\n"
-                              "expect violation durability => this is for real systems [...]\n"
-                              "expect fenced => [...] can fence a node\n");
+TEST(a_bare_subject_rejects_the_statements_of_other_subjects_with_a_hint) {
+    SCRIPT(applies_to_bare_subject,
+           "kill leader => suits\n"
+           "expect no split brain => suits\n"
+           "wipe A => the nodes of this run do not support this\n"
+           "shutdown A => this is for real systems [...]\n"
+           "read => this is for real systems [...]\n"
+           "block A => only real systems have ports[...]\n"
+           "wait writes => this is for real systems [...]\n"
+           "expect violation durability => this is for real systems [...]\n"
+           "expect fenced => [...] can fence a node\n");
 }
 
 /* ---- who is meant ---- */
 
 static struct elect_config ring = { .timers = { .vote_timeout_us = 3000 } };
-static struct who_context context = { .elect = &ring };
+static struct selector_context context = { .elect = &ring };
 
 /* "ring ACB", "leader B" and "first B" (who led at the first use) describe the ring. */
 static void resolve(const char *line, struct text *out) {
-    if (take(&line, "ring")) {
+    if (consume(&line, "ring")) {
         for (ring.nodes = 0; line[ring.nodes] != '\0'; ring.nodes++) {
             const char *at = line + ring.nodes;
             ring.next[*at - 'A'] = (uint8_t)((at[1] != '\0' ? at[1] : *line) - 'A');
         }
-    } else if (take(&line, "leader")) {
-        context.leader = context.first = take_node(&line);
-        if (take(&line, "first"))
-            context.first = take_node(&line);
+    } else if (consume(&line, "leader")) {
+        context.leader = context.anchor = consume_node(&line);
+        if (consume(&line, "first"))
+            context.anchor = consume_node(&line);
     } else {
         static struct command commands[STATEMENT_COMMANDS_MAX];
         const struct statement statement = parsed(line);
@@ -371,121 +373,125 @@ static void resolve(const char *line, struct text *out) {
 
 TEST(follower_is_the_first_node_after_the_present_leader_that_can_follow_it) {
     context.followers = set_with(set_of(1), 2);
-    STORY(resolve, "ring ABCDE\nleader D first A\n"
-                   "kill follower => kill B\n"
-                   "partition leader follower => partition B D\n");
+    SCRIPT(resolve, "ring ABCDE\nleader D first A\n"
+                    "kill follower => kill B\n"
+                    "partition leader follower => partition B D\n");
     context.followers = SET_EMPTY;
-    STORY(resolve, "kill follower => nothing\n");
+    SCRIPT(resolve, "kill follower => nothing\n");
 }
 
-TEST(learners_are_in_no_group_but_stay_with_the_many) {
+TEST(learners_are_in_no_group_but_stay_with_the_majority) {
     const struct node_set learners = set_with(set_of(3), 4);
-    context.parts = (struct parts){ .non_voters = learners, .non_leaders = learners };
-    STORY(resolve, "ring ABCDE\nleader C\n"
-                   "kill next                     => kill A\n"
-                   "kill others                   => kill A B\n"
-                   "kill minority                 => kill C\n"
-                   "kill majority                 => kill A B\n"
-                   "partition minority | majority => partition C | A B D E\n"
-                   "partition leader E | others   => partition C E | A B D\n");
-    context.parts.admitted = set_of(3);
-    STORY(resolve, "kill others => kill A B D\n");
-    context.parts = (struct parts){ .non_voters = SET_EMPTY };
+    context.participation =
+        (struct participation){ .non_voters = learners, .non_leaders = learners };
+    SCRIPT(resolve, "ring ABCDE\nleader C\n"
+                    "kill next                     => kill A\n"
+                    "kill others                   => kill A B\n"
+                    "kill minority                 => kill C\n"
+                    "kill majority                 => kill A B\n"
+                    "partition minority | majority => partition C | A B D E\n"
+                    "partition leader E | others   => partition C E | A B D\n");
+    context.participation.admitted = set_of(3);
+    SCRIPT(resolve, "kill others => kill A B D\n");
+    context.participation = (struct participation){ .non_voters = SET_EMPTY };
 }
 
 TEST(a_store_is_in_no_group_and_store_leader_is_one_word_unless_a_link_needs_two) {
     context.stores = set_with(set_of(3), 4);
     context.store_leader = set_of(4);
-    context.parts = (struct parts){ .non_voters = context.stores,
-                                    .non_leaders = context.stores,
-                                    .admitted = context.stores };
-    STORY(resolve, "ring ABCDE\nleader C\n"
-                   "kill store                    => kill D E\n"
-                   "kill store leader             => kill E\n"
-                   "kill leader store             => kill C D E\n"
-                   "kill next                     => kill A\n"
-                   "kill others                   => kill A B\n"
-                   "kill majority                 => kill A B\n"
-                   "cut store leader              => cut D C, cut E C\n"
-                   "cut leader store leader       => cut C E\n"
-                   "cut store leader leader       => cut E C\n"
-                   "cut store leader store        => cut E D\n"
-                   "reset leader store            => reset C D, reset C E\n"
-                   "partition leader store leader => partition C E\n"
-                   "partition leader | others     => partition C | A B D E\n"
-                   "leader\nwipe store            => wipe D E\n");
-    context.parts = (struct parts){ .non_voters = SET_EMPTY };
+    context.participation = (struct participation){ .non_voters = context.stores,
+                                                    .non_leaders = context.stores,
+                                                    .admitted = context.stores };
+    SCRIPT(resolve, "ring ABCDE\nleader C\n"
+                    "kill store                    => kill D E\n"
+                    "kill store leader             => kill E\n"
+                    "kill leader store             => kill C D E\n"
+                    "kill next                     => kill A\n"
+                    "kill others                   => kill A B\n"
+                    "kill majority                 => kill A B\n"
+                    "cut store leader              => cut D C, cut E C\n"
+                    "cut leader store leader       => cut C E\n"
+                    "cut store leader leader       => cut E C\n"
+                    "cut store leader store        => cut E D\n"
+                    "reset leader store            => reset C D, reset C E\n"
+                    "partition leader store leader => partition C E\n"
+                    "partition leader | others     => partition C | A B D E\n"
+                    "leader\nwipe store            => wipe D E\n");
+    context.participation = (struct participation){ .non_voters = SET_EMPTY };
     context.stores = context.store_leader = SET_EMPTY;
-    STORY(resolve, "kill A store => nothing\n");
+    SCRIPT(resolve, "kill A store => nothing\n");
 }
 
 TEST(the_majority_keeps_a_node_that_can_lead) {
-    context.parts.non_leaders = set_minus(set_all(5), set_all(2)); /* three witnesses */
-    STORY(resolve, "ring ABCDE\nleader A\n"
-                   "partition minority | majority => partition A C | B D E\n");
-    context.parts = (struct parts){ .non_voters = set_all(3), .non_leaders = set_of(3) };
-    STORY(resolve, "ring ABCD\nleader C\n" /* D is a store */
-                   "kill next                     => kill A\n"
-                   "partition minority | majority => partition C | A B D\n");
-    context.parts = (struct parts){ .non_voters = set_of(2), .non_leaders = set_of(2) };
-    STORY(resolve, "ring ABC\nleader A\n"
-                   "kill minority => nothing\n");
-    context.parts = (struct parts){ .non_voters = SET_EMPTY };
+    context.participation.non_leaders = set_minus(set_all(5), set_all(2)); /* three witnesses */
+    SCRIPT(resolve, "ring ABCDE\nleader A\n"
+                    "partition minority | majority => partition A C | B D E\n");
+    context.participation =
+        (struct participation){ .non_voters = set_all(3), .non_leaders = set_of(3) };
+    SCRIPT(resolve, "ring ABCD\nleader C\n" /* D is a store */
+                    "kill next                     => kill A\n"
+                    "partition minority | majority => partition C | A B D\n");
+    context.participation =
+        (struct participation){ .non_voters = set_of(2), .non_leaders = set_of(2) };
+    SCRIPT(resolve, "ring ABC\nleader A\n"
+                    "kill minority => nothing\n");
+    context.participation = (struct participation){ .non_voters = SET_EMPTY };
 }
 
-TEST(words_for_nodes_depend_on_the_leader_and_the_order_of_the_ring) {
-    STORY(resolve, "ring ABCDE\nleader D\n"
-                   "kill leader        => kill D\n"
-                   "kill next          => kill E\n"
-                   "kill others        => kill A B C E\n"
-                   "kill minority      => kill D E\n"
-                   "kill majority      => kill A B C\n"
-                   "kill all           => kill A B C D E\n"
-                   "kill next A leader => kill A D E\n"
-                   "ring EDCBA\n"
-                   "partition minority | majority => partition C D | A B E\n"
-                   "leader A\nkill next => kill E\n"
-                   "ring ABCD\nleader D\nkill minority => kill D\n"
-                   "ring AB\nleader B\nkill majority => kill A B\n"
-                   "leader\nrevive all => revive A B\n");
+TEST(selectors_depend_on_the_leader_and_the_order_of_the_ring) {
+    SCRIPT(resolve, "ring ABCDE\nleader D\n"
+                    "kill leader        => kill D\n"
+                    "kill next          => kill E\n"
+                    "kill others        => kill A B C E\n"
+                    "kill minority      => kill D E\n"
+                    "kill majority      => kill A B C\n"
+                    "kill all           => kill A B C D E\n"
+                    "kill next A leader => kill A D E\n"
+                    "ring EDCBA\n"
+                    "partition minority | majority => partition C D | A B E\n"
+                    "leader A\nkill next => kill E\n"
+                    "ring ABCD\nleader D\nkill minority => kill D\n"
+                    "ring AB\nleader B\nkill majority => kill A B\n"
+                    "leader\nrevive all => revive A B\n");
 }
 
-TEST(leader_is_who_leads_now_but_the_other_words_refer_to_the_first_leader) {
-    STORY(resolve, "ring ABCDE\nleader C first A\n"
-                   "kill leader   => kill C\n"
-                   "kill next     => kill B\n"
-                   "kill others   => kill B C D E\n"
-                   "leader first A\n"
-                   "kill minority => kill A B\n"
-                   "kill A leader => nothing\n"
-                   "leader A first\n"
-                   "partition next | majority => nothing\n");
+TEST(leader_is_the_current_leader_but_other_selectors_refer_to_the_first_leader) {
+    SCRIPT(resolve, "ring ABCDE\nleader C first A\n"
+                    "kill leader   => kill C\n"
+                    "kill next     => kill B\n"
+                    "kill others   => kill B C D E\n"
+                    "leader first A\n"
+                    "kill minority => kill A B\n"
+                    "kill A leader => nothing\n"
+                    "leader A first\n"
+                    "partition next | majority => nothing\n");
 }
 
 TEST(each_link_becomes_a_command) {
-    STORY(resolve, "ring ABCD\nleader B\n"
-                   "cut others > leader => cut A > B, cut C > B, cut D > B\n"
-                   "cut leader others => cut B A, cut B C, cut B D\n"
-                   "heal next all => heal C A, heal C B, heal C D\n"
-                   "heal others all => heal A B, heal A C, heal A D, heal C B, heal C D, heal D B\n"
-                   "loss 5 majority > next => loss 5 A > C, loss 5 D > C\n"
-                   "delay 2P leader > next => delay 6ms B > C\n"
-                   "delay 0.5P => delay 1500us\n"
-                   "heal => heal\n"
-                   "cut B > leader => nothing\n");
+    SCRIPT(resolve,
+           "ring ABCD\nleader B\n"
+           "cut others > leader => cut A > B, cut C > B, cut D > B\n"
+           "cut leader others => cut B A, cut B C, cut B D\n"
+           "heal next all => heal C A, heal C B, heal C D\n"
+           "heal others all => heal A B, heal A C, heal A D, heal C B, heal C D, heal D B\n"
+           "loss 5 majority > next => loss 5 A > C, loss 5 D > C\n"
+           "delay 2P leader > next => delay 6ms B > C\n"
+           "delay 0.5P => delay 1500us\n"
+           "heal => heal\n"
+           "cut B > leader => nothing\n");
 }
 
 TEST(a_node_is_in_the_group_that_names_it_first) {
-    STORY(resolve, "ring ABCDE\nleader A\n"
-                   "partition minority | majority    => partition A B | C D E\n"
-                   "partition next | others | leader => partition B | C D E | A\n"
-                   "partition majority | D           => partition C E | D\n"
-                   "partition A | leader             => nothing\n");
+    SCRIPT(resolve, "ring ABCDE\nleader A\n"
+                    "partition minority | majority    => partition A B | C D E\n"
+                    "partition next | others | leader => partition B | C D E | A\n"
+                    "partition majority | D           => partition C E | D\n"
+                    "partition A | leader             => nothing\n");
 }
 
 /* ---- completion: _ is the cursor ---- */
 
-static struct completion_words offered;
+static struct completions offered;
 
 static void complete(const char *line, struct text *out) {
     completion_find(SYNTAX_STATEMENT, line, strcspn(line, "_"), 3, &offered);
@@ -494,7 +500,7 @@ static void complete(const char *line, struct text *out) {
 }
 
 TEST(completion_offers_what_can_come_at_the_cursor) {
-    STORY(
+    SCRIPT(
         complete,
         "_ => kill,crash,wipe,revive,pause,resume,resign,tell,partition,isolate,unplug,plug,heal,"
         "cut,hold,delay,loss,duplicate,reorder,drift,clock,disk,shutdown,note,crash-manager,"
@@ -534,15 +540,15 @@ TEST(completion_offers_what_can_come_at_the_cursor) {
         "expect violation f_ => fencing,first-election,fresh-reads,for\n"
         "expect stable _        => for\n");
     FOR_EACH (no_offer, "loss _", "kill A # _", "xyzzy _", "kill A A _", "kill \xFF _", "end _")
-        STORY(complete, no_offer);
+        SCRIPT(complete, no_offer);
 }
 
 TEST(completion_ignores_what_follows_the_cursor_and_describes_what_it_cannot_offer) {
-    STORY(complete, "kill le_ everything => leader");
+    SCRIPT(complete, "kill le_ everything => leader");
     assert_int_equal(offered.start, strlen("kill "));
     EXPECT_TEXT(offered.hint,
                 "one of a node (A to C), leader, follower, next, others, [...] or all");
-    STORY(complete, "delay _");
+    SCRIPT(complete, "delay _");
     EXPECT_TEXT(offered.hint, "a duration such as 200ms or 1.5s");
 }
 
@@ -582,48 +588,49 @@ TEST(expect_wait_and_breakpoints_read_the_same_conditions) {
               "violation single-leader", "write refused", "ready", "ready A B",
               "writes others for 1s", "single leader", "role old-leader follower", "nothing lost",
               "app settled", "job", "served", "steady")
-        STORY(condition, text_temp("%s => %s", text, text));
-    STORY(condition, "B leads              => leader B\n"
-                     "agreement in E C     => agreement in C E\n"
-                     "term A B>=4294967295 => term A B >= 4294967295\n"
-                     "lease < 0.2s         => lease < 200ms\n");
+        SCRIPT(condition, text_temp("%s => %s", text, text));
+    SCRIPT(condition, "B leads              => leader B\n"
+                      "agreement in E C     => agreement in C E\n"
+                      "term A B>=4294967295 => term A B >= 4294967295\n"
+                      "lease < 0.2s         => lease < 200ms\n");
     for (int i = 0; subjects_condition(i) != NULL; i++)
-        assert_int_equal(kinds_seen >> i & 1, (subjects_condition(i)->traits & EXPECT_ONLY) == 0);
+        assert_int_equal(kinds_seen >> i & 1, (subjects_condition(i)->flags & EXPECT_ONLY) == 0);
 }
 
 TEST(expect_wait_and_breakpoints_give_the_same_errors) {
-    STORY(condition,
-          "single laeder => 8: unknown word `laeder`; did you mean `leader`? expected `leader`\n"
-          "leader F    => 8: there is no node `F`: the nodes are A to E\n"
-          "F leads     => 1: there is no node `F`: the nodes are A to E\n"
-          "A leeds     => 3: unknown word `leeds`; did you mean `leads`? expected `leads`\n"
-          "leader in x => 11: expected " WHO ", not `x`\n"
-          "lease 200ms => 7: expected `<`, not `200ms`\n"
-          "lease < 200 => 9: `200` needs a unit: us, ms, s or m\n"
-          "term 0      => 6: [...], all or a term from 1 to 4294967295, not `0`\n"
-          "term A 3    => 8: expected a node (A to E) or `>=`, not `3`\n"
-          "role A the boss => 8: expected one of a node (A to E), follower, pre-candidate, leader, "
-          "down, paused or candidate, not `the`\n"
-          "stable x    => 8: expected `for`, not `x`\n"
-          "agreement for x => 15: expected a duration such as 200ms or 1.5s, not `x`\n");
+    SCRIPT(
+        condition,
+        "single laeder => 8: unknown word `laeder`; did you mean `leader`? expected `leader`\n"
+        "leader F    => 8: there is no node `F`: the nodes are A to E\n"
+        "F leads     => 1: there is no node `F`: the nodes are A to E\n"
+        "A leeds     => 3: unknown word `leeds`; did you mean `leads`? expected `leads`\n"
+        "leader in x => 11: expected " ANY_SELECTOR ", not `x`\n"
+        "lease 200ms => 7: expected `<`, not `200ms`\n"
+        "lease < 200 => 9: `200` needs a unit: us, ms, s or m\n"
+        "term 0      => 6: [...], all or a term from 1 to 4294967295, not `0`\n"
+        "term A 3    => 8: expected a node (A to E) or `>=`, not `3`\n"
+        "role A the boss => 8: expected one of a node (A to E), follower, pre-candidate, leader, "
+        "down, paused or candidate, not `the`\n"
+        "stable x    => 8: expected `for`, not `x`\n"
+        "agreement for x => 15: expected a duration such as 200ms or 1.5s, not `x`\n");
 }
 
 static void breakpoint(const char *line, struct text *out) {
-    const uint8_t nodes = take_nodes(&line);
+    const uint8_t nodes = consume_nodes(&line);
     struct statement_error error;
     assert_false(condition_parse(line, nodes, &(struct condition){ 0 }, &error));
     text_addf(out, "%u: %s", error.column, error.message);
 }
 
 TEST(only_expect_has_a_time_limit) {
-    STORY(reprint, "wait term 3 within 2s => 13: only `expect` has a `within`: [...]");
-    STORY(reprint, "expect stable for 1s within 5s => 22: `within` and `for` need a line [...]\n"
-                   "expect leader within 5s for 1s => 25: `within` and `for` need a line [...]\n");
-    STORY(breakpoint,
-          "leader within 2s => 8: only `expect` has a `within`: [...]\n"
-          "outage below 2s  => 1: [...]\n"
-          "agreemnt         => 1: unknown word `agreemnt`; did you mean `agreement`[...]\n"
-          "2 nodes: no leader in minority => 1: `minority` is nobody [...]\n");
+    SCRIPT(reprint, "wait term 3 within 2s => 13: only `expect` has a `within`: [...]");
+    SCRIPT(reprint, "expect stable for 1s within 5s => 22: `within` and `for` need a line [...]\n"
+                    "expect leader within 5s for 1s => 25: `within` and `for` need a line [...]\n");
+    SCRIPT(breakpoint,
+           "leader within 2s => 8: only `expect` has a `within`: [...]\n"
+           "outage below 2s  => 1: [...]\n"
+           "agreemnt         => 1: unknown word `agreemnt`; did you mean `agreement`[...]\n"
+           "2 nodes: no leader in minority => 1: `minority` is nobody [...]\n");
 }
 
 /* ---- files: a semicolon is a newline ---- */
@@ -641,7 +648,7 @@ static void add_errors(int count, struct text *out) {
 /* The file printed again, or its errors. */
 static const char *reprinted(const char *bytes, size_t length, const char *name) {
     static char printed[SCENARIO_LINES_MAX * 16];
-    struct text out = text_in(printed, sizeof printed);
+    struct text out = text_init(printed, sizeof printed);
     add_errors(scenario_parse(bytes, length, name, &scenario, errors, ERRORS_MAX), &out);
     if (out.length == 0)
         scenario_print(&scenario, &out);
@@ -676,129 +683,133 @@ TEST(a_file_is_printed_as_it_was_read) {
     EXPECT_TEXT(reprinted(text, strlen(text), "file"), text);
     const struct settings *header = &scenario.header;
     assert_true(header->timers.vote_timeout_us == 1200000 && header->timers.drift_ppm == 20000);
-    assert_true(rule_broken(header->broken, RULE_HOP_SKIP) && header->engine == ENGINE_SIM);
+    assert_true(rule_is_broken(header->broken_rules, RULE_HOP_SKIP) &&
+                header->engine == ENGINE_SIM);
     assert_int_equal(header->ring.node[1], 2);
-    const uint64_t commands = SETTING_BIT(PROGRAM) | settings_of_command_line();
-    assert_int_equal(header->given | commands, (UINT64_C(1) << settings_count()) - 1);
+    const uint64_t commands = SETTING_BIT(PROGRAM) | settings_command_line_only();
+    assert_int_equal(header->specified | commands, (UINT64_C(1) << settings_count()) - 1);
 }
 
 TEST(a_bom_crlf_comments_blank_lines_and_no_lines_at_all_are_fine) {
-    STORY(file, "\xEF\xBB\xBF# in €\r;nodes 2\r;\r;   \t ;  0s   kill A   # why\r;end"
-                " => nodes 2;0s kill A;end;");
+    SCRIPT(file, "\xEF\xBB\xBF# in €\r;nodes 2\r;\r;   \t ;  0s   kill A   # why\r;end"
+                 " => nodes 2;0s kill A;end;");
     assert_int_equal(scenario.line[0].line, 5);
-    STORY(file, "nodes 3 => nodes 3;\n"
-                " =>\n");
+    SCRIPT(file, "nodes 3 => nodes 3;\n"
+                 " =>\n");
     assert_int_equal(scenario.header.nodes, 5);
 }
 
 TEST(a_bad_setting_is_reported_with_line_and_column) {
-    STORY(file,
-          "nodse 5 => 1:1: unknown word `nodse`; did you mean `nodes`? expected one of [...]\n"
-          ";xyzzy => 2:1: expected one of needs, suits, nodes, quorum, seed, hop, heartbeat, "
-          "lease, vote-timeout, pre-vote-interval, hop-timeout, drift, break, engine, ring, name, "
-          "unsafe, program, "
-          "names, leader-sends, overlap, recover, voters, stable, max-downtime, state, client, "
-          "outside-client, lookup, timeouts, "
-          "failover, patience, movable-clocks, switchover-first, max-lost, kinds, leaders, "
-          "max-stale, store, "
-          "store-nodes, works, begins, ends, idle, config, app, "
-          "request, every, max-lost-jobs, max-duplicate-jobs or job-timeout, not "
-          "`xyzzy`\n"
-          "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
-          "nodes 1        => 1:7: expected a number from 2 to 10, not `1`\n"
-          "nodes 11       => 1:7: expected a number from 2 to 10, not `11`\n"
-          "nodes 5 6      => 1:9: unexpected `6`: expected the end of the line\n"
-          "quorum majorty => 1:8: [...] mean `majority`? expected one of active, majority or none\n"
-          "engine check   => 1:8: expected `threads` or `sim`, not `check`\n"
-          "seed x         => 1:6: expected a number, decimal or 0x..., not `x`\n"
-          "hop 0          => 1:5: a timer must be longer than 0\n"
-          "hop 5          => 1:5: `5` needs a unit: us, ms, s or m\n"
-          "drift -1       => 1:7: expected a number of ppm from 0 to 500000, not `-1`\n"
-          "ring A         => 1:7: " ENDS "a node (A to J)\n"
-          "voters         => 1:7: " ENDS "a node (A to J)\n"
-          "voters A B A   => 1:12: `A` is named twice\n"
-          "ring A B A     => 1:10: `A` is named twice\n"
-          "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
-          "name .x        => 1:6: a name cannot begin with a dot\n"
-          "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is given twice; first on line 1\n"
-          "nodes 3;0s kill A;seed 7 => 3:1: settings must come before the first [...]\n");
+    SCRIPT(
+        file,
+        "nodse 5 => 1:1: unknown word `nodse`; did you mean `nodes`? expected one of [...]\n"
+        ";xyzzy => 2:1: expected one of needs, suits, nodes, quorum, seed, hop, heartbeat, "
+        "lease, vote-timeout, pre-vote-interval, hop-timeout, drift, break, engine, ring, name, "
+        "unsafe, program, "
+        "names, leader-sends, overlap, recover, voters, stable, max-downtime, state, client, "
+        "outside-client, lookup, timeouts, "
+        "failover, patience, movable-clocks, switchover-first, max-lost, kinds, leaders, "
+        "max-stale, store, "
+        "store-nodes, works, begins, ends, idle, config, app, "
+        "request, every, max-lost-jobs, max-duplicate-jobs or job-timeout, not "
+        "`xyzzy`\n"
+        "nodes          => 1:6: " ENDS "a number from 2 to 10\n"
+        "nodes 1        => 1:7: expected a number from 2 to 10, not `1`\n"
+        "nodes 11       => 1:7: expected a number from 2 to 10, not `11`\n"
+        "nodes 5 6      => 1:9: unexpected `6`: expected the end of the line\n"
+        "quorum majorty => 1:8: [...] mean `majority`? expected one of active, majority or none\n"
+        "engine check   => 1:8: expected `threads` or `sim`, not `check`\n"
+        "seed x         => 1:6: expected a number, decimal or 0x..., not `x`\n"
+        "hop 0          => 1:5: a timer must be longer than 0\n"
+        "hop 5          => 1:5: `5` needs a unit: us, ms, s or m\n"
+        "drift -1       => 1:7: expected a number of ppm from 0 to 500000, not `-1`\n"
+        "ring A         => 1:7: " ENDS "a node (A to J)\n"
+        "voters         => 1:7: " ENDS "a node (A to J)\n"
+        "voters A B A   => 1:12: `A` is named twice\n"
+        "ring A B A     => 1:10: `A` is named twice\n"
+        "name ../../x   => 1:6: expected a word without `/` or `%`, not `../../x`\n"
+        "name .x        => 1:6: a name cannot begin with a dot\n"
+        "nodes 3;seed 1;nodes 4   => 3:1: `nodes` is given twice; first on line 1\n"
+        "nodes 3;0s kill A;seed 7 => 3:1: settings must come before the first [...]\n");
 }
 
 TEST(a_bad_timed_line_is_reported_with_line_and_column) {
-    STORY(file, "kil A            => 1:1: [...] did you mean `kill`? [...]\n"
-                "kill A;hael      => 2:1: [...] did you mean `heal`? [...]\n"
-                "0s  kil A        => 1:5: [...] did you mean `kill`? expected " ALL_WORDS "\n"
-                "5 kill A         => 1:1: `5` needs a unit: us, ms, s or m\n"
-                "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s or m\n"
-                "+ 5s kill A      => 1:1: expected a time such as 2s or +200ms, not `+`\n"
-                "-5s kill A       => 1:1: expected a time such as 2s or +200ms, not `-5s`\n"
-                "2000000s kill A  => 1:1: too long: expected at most 1000000s\n"
-                "1s end;2s kill A => 2:1: nothing can come after `end`\n"
-                "nodes 3 # é \x80 => 1:13: not UTF-8: byte 0x80\n"
-                "0s note \x07     => 1:9: a control character: \\u0007\n");
+    SCRIPT(file, "kil A            => 1:1: [...] did you mean `kill`? [...]\n"
+                 "kill A;hael      => 2:1: [...] did you mean `heal`? [...]\n"
+                 "0s  kil A        => 1:5: [...] did you mean `kill`? expected " ALL_WORDS "\n"
+                 "5 kill A         => 1:1: `5` needs a unit: us, ms, s or m\n"
+                 "+5 kill A        => 1:1: `+5` needs a unit: us, ms, s or m\n"
+                 "+ 5s kill A      => 1:1: expected a time such as 2s or +200ms, not `+`\n"
+                 "-5s kill A       => 1:1: expected a time such as 2s or +200ms, not `-5s`\n"
+                 "2000000s kill A  => 1:1: too long: expected at most 1000000s\n"
+                 "1s end;2s kill A => 2:1: nothing can come after `end`\n"
+                 "nodes 3 # é \x80 => 1:13: not UTF-8: byte 0x80\n"
+                 "0s note \x07     => 1:9: a control character: \\u0007\n");
     EXPECT_TEXT(reprinted("nodes 3\n0s kill A\0B", 19, ""), "2:10: a control character: \\u0000");
 }
 
-TEST(for_each_is_written_out_for_all_nodes_and_a_run_has_only_its_own) {
-    STORY(file, "for each X;+1s cut X>leader # X;;+0s note X, not XL;done;+0s heal => "
-                "+1s cut A > leader;+0s note X, not XL;+1s cut B > leader;[...];+1s cut J > leader;"
-                "+0s note X, not XL;+0s heal;\n"
-                "nodes 5;for each X;+0s expect role X down within 1s;done => [...]\n");
+TEST(for_each_is_expanded_for_all_nodes_and_a_run_gets_only_its_own_lines) {
+    SCRIPT(file,
+           "for each X;+1s cut X>leader # X;;+0s note X, not XL;done;+0s heal => "
+           "+1s cut A > leader;+0s note X, not XL;+1s cut B > leader;[...];+1s cut J > leader;"
+           "+0s note X, not XL;+0s heal;\n"
+           "nodes 5;for each X;+0s expect role X down within 1s;done => [...]\n");
     const struct trace_header run = { .subject = &subject_builtin, .elect.nodes = 3 };
-    assert_int_equal(scenario_suits(&scenario, &run, errors, ERRORS_MAX), 0);
+    assert_int_equal(scenario_validate(&scenario, &run, errors, ERRORS_MAX), 0);
     assert_int_equal(scenario_count_expectations(scenario.line, scenario.count, run.subject, 3), 3);
 
     struct text text = text_local(100);
-    scenario_add_repeated(scenario.line, 1, &text);
+    scenario_add_loop_statement(scenario.line, 1, &text);
     EXPECT_TEXT(text.data, "expect role X down within 1s");
 }
 
-TEST(repeat_is_written_out_and_a_mistake_in_it_is_reported_once) {
-    STORY(file, "repeat 2;+1s kill A;+2s heal;done => +1s kill A;+2s heal;+1s kill A;+2s heal;\n"
-                "repeat 2;+0s heal                 => 1:1: `repeat` needs a line `done` below it\n"
-                "repeat 0                          => 1:8: [...]from 1 to 1000[...]\n"
-                "repeat 3;+0s kill D;done          => +0s kill D;+0s kill D;+0s kill D;\n");
+TEST(repeat_is_expanded_and_an_error_in_it_is_reported_once) {
+    SCRIPT(file, "repeat 2;+1s kill A;+2s heal;done => +1s kill A;+2s heal;+1s kill A;+2s heal;\n"
+                 "repeat 2;+0s heal                 => 1:1: `repeat` needs a line `done` below it\n"
+                 "repeat 0                          => 1:8: [...]from 1 to 1000[...]\n"
+                 "repeat 3;+0s kill D;done          => +0s kill D;+0s kill D;+0s kill D;\n");
     const struct trace_header run = { .subject = &subject_builtin, .elect.nodes = 3 };
-    assert_int_equal(scenario_suits(&scenario, &run, errors, ERRORS_MAX), 1);
+    assert_int_equal(scenario_validate(&scenario, &run, errors, ERRORS_MAX), 1);
 }
 
-TEST(a_mistake_in_for_each_is_reported_once) {
-    STORY(file,
-          "for each X;+0s kill X            => 1:1: `for each X` needs a line `done` below it\n"
-          "for each Y                       => 1:10: [...]X[...]\n"
-          "for each X;1s kill X;done        => 2:1: up to its `done`, [...] such as +1s\n"
-          "for each X;+0s end;done          => 2:1: up to its `done`, [...] such as +1s\n"
-          "for each X;for each X;done       => 2:1: up to its `done`, [...] such as +1s\n"
-          "for each X;+0s kill X Q;done     => 2:12: there is no node `Q`: the nodes are A to J\n"
-          "for each X;done;nodes 3          => 3:1: settings must come [...] played\n");
+TEST(an_error_in_for_each_is_reported_once) {
+    SCRIPT(file,
+           "for each X;+0s kill X            => 1:1: `for each X` needs a line `done` below it\n"
+           "for each Y                       => 1:10: [...]X[...]\n"
+           "for each X;1s kill X;done        => 2:1: up to its `done`, [...] such as +1s\n"
+           "for each X;+0s end;done          => 2:1: up to its `done`, [...] such as +1s\n"
+           "for each X;for each X;done       => 2:1: up to its `done`, [...] such as +1s\n"
+           "for each X;+0s kill X Q;done     => 2:12: there is no node `Q`: the nodes are A to J\n"
+           "for each X;done;nodes 3          => 3:1: settings must come [...] played\n");
 }
 
-TEST(several_errors_are_reported_at_once_up_to_a_limit) {
-    STORY(file, "nodes 99;0s kill Q;0s kill A;0s loss => "
-                "1:7: expected a number from 2 to 10, not `99` / "
-                "2:9: there is no node `Q`: the nodes are A to J / "
-                "4:8: " ENDS "a percentage from 0 to 100\n");
+TEST(several_errors_are_reported_together_up_to_a_limit) {
+    SCRIPT(file, "nodes 99;0s kill Q;0s kill A;0s loss => "
+                 "1:7: expected a number from 2 to 10, not `99` / "
+                 "2:9: there is no node `Q`: the nodes are A to J / "
+                 "4:8: " ENDS "a percentage from 0 to 100\n");
     assert_int_equal(scenario_parse("x\nx\nx\n", 6, "", &scenario, errors, 2), 2);
 }
 
 TEST(names_are_checked_once_the_size_of_the_ring_is_known) {
     struct text out = text_local(400);
-    STORY(file, "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
+    SCRIPT(file,
+           "nodes 4;0s kill A;1s  cut B > E;+0s expect leader in D F within 1s => nodes[...]");
     add_errors(
-        scenario_suits(&scenario,
-                       &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 4 },
-                       errors, ERRORS_MAX),
+        scenario_validate(&scenario,
+                          &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 4 },
+                          errors, ERRORS_MAX),
         &out);
     EXPECT_TEXT(out.data, "3:13: there is no node `E`: the nodes are A to D / "
                           "4:24: there is no node `F`: the nodes are A to D");
     assert_int_equal(
-        scenario_suits(&scenario,
-                       &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 6 },
-                       errors, ERRORS_MAX),
+        scenario_validate(&scenario,
+                          &(struct trace_header){ .subject = &subject_builtin, .elect.nodes = 6 },
+                          errors, ERRORS_MAX),
         0);
 }
 
-TEST(too_many_lines_are_refused_with_the_limit) {
+TEST(too_many_lines_are_rejected_with_the_limit) {
     struct text text = text_local(SCENARIO_LINES_MAX * 16);
     for (int i = 0; i < SCENARIO_LINES_MAX; i++)
         text_add(&text, "+0s kill A\n");
@@ -825,7 +836,7 @@ static void override(const char *line, struct text *out) {
     settings_init(&options);
     for (; *line != '\0'; line += strspn(line, " ")) {
         enum setting which = 0;
-        while (!text_starts(line, text_temp("%s=", setting_word(which))))
+        while (!text_starts_with(line, text_temp("%s=", setting_name(which))))
             which++;
         const char *value = strchr(line, '=') + 1;
         line = value + strcspn(value, " ");
@@ -843,33 +854,33 @@ static void override(const char *line, struct text *out) {
         *end = ';';
 }
 
-TEST(a_bad_value_of_an_option_is_refused) {
-    STORY(override, "nodes=11          => [...]2 to 10[...]\n"
-                    "nodes=            => [...]2 to 10\n"
-                    "nodes=3#x         => [...]`#`[...]\n"
-                    "quorum=           => [...]active[...]\n"
-                    "break=vote-onse   => [...]did you mean `vote-once`?[...]\n"
-                    "break=            => [...]expected a rule[...]\n"
-                    "engine=sym        => [...]did you mean `sim`?[...]\n"
-                    "seed=-1           => expected a number[...]\n"
-                    "seed=18446744073709551616 => expected a number[...]\n"
-                    "hop=-3ms          => [...]duration[...]\n"
-                    "lease=0s          => a timer must be longer than 0\n"
-                    "lease=1000001s    => too long[...]\n"
-                    "drift=1000001     => [...]ppm[...]\n"
-                    "ring=A+A          => `A` is named twice\n"
-                    "unsafe=yes        => [...]`yes`[...]\n");
+TEST(a_bad_value_of_an_option_is_rejected) {
+    SCRIPT(override, "nodes=11          => [...]2 to 10[...]\n"
+                     "nodes=            => [...]2 to 10\n"
+                     "nodes=3#x         => [...]`#`[...]\n"
+                     "quorum=           => [...]active[...]\n"
+                     "break=vote-onse   => [...]did you mean `vote-once`?[...]\n"
+                     "break=            => [...]expected a rule[...]\n"
+                     "engine=sym        => [...]did you mean `sim`?[...]\n"
+                     "seed=-1           => expected a number[...]\n"
+                     "seed=18446744073709551616 => expected a number[...]\n"
+                     "hop=-3ms          => [...]duration[...]\n"
+                     "lease=0s          => a timer must be longer than 0\n"
+                     "lease=1000001s    => too long[...]\n"
+                     "drift=1000001     => [...]ppm[...]\n"
+                     "ring=A+A          => `A` is named twice\n"
+                     "unsafe=yes        => [...]`yes`[...]\n");
 }
 
 TEST(options_override_only_what_they_give_and_commands_are_never_printed) {
-    STORY(file, "nodes 3;quorum majority => nodes 3;quorum majority;");
-    STORY(override, "quorum=none seed=0x10 unsafe= program=./raft state=./state client=./client"
-                    " => nodes 3;quorum none;seed 16;unsafe;");
+    SCRIPT(file, "nodes 3;quorum majority => nodes 3;quorum majority;");
+    SCRIPT(override, "quorum=none seed=0x10 unsafe= program=./raft state=./state client=./client"
+                     " => nodes 3;quorum none;seed 16;unsafe;");
     assert_int_equal(scenario.header.line[SETTING_NODES], 1);
     assert_int_equal(scenario.header.line[SETTING_QUORUM], 0);
 }
 
-TEST(settings_are_printed_in_the_words_in_which_they_were_given) {
+TEST(settings_are_printed_as_they_were_specified) {
     struct settings settings;
     struct statement_error error;
     struct text printed = text_local(200);
@@ -881,16 +892,16 @@ TEST(settings_are_printed_in_the_words_in_which_they_were_given) {
 }
 
 TEST(broken_rules_add_up_until_none) {
-    STORY(file, "break wait-after-revive => break wait-after-revive;");
-    STORY(override,
-          "break=vote-once break=higher-term => break vote-once wait-after-revive higher-term;\n"
-          "break=none+vote-timeout         => break none vote-timeout;\n");
-    assert_int_equal(scenario.header.broken.bits, 1u << RULE_VOTE_TIMEOUT);
+    SCRIPT(file, "break wait-after-revive => break wait-after-revive;");
+    SCRIPT(override,
+           "break=vote-once break=higher-term => break vote-once wait-after-revive higher-term;\n"
+           "break=none+vote-timeout         => break none vote-timeout;\n");
+    assert_int_equal(scenario.header.broken_rules.bits, 1u << RULE_VOTE_TIMEOUT);
 }
 
 TEST(a_ring_names_every_node_once) {
-    STORY(file, " =>");
-    STORY(override, "ring=C+B+A+D nodes=4 => nodes 4;ring C B A D;\n"
-                    "nodes=6              => 1: `ring` names 4 of 6 nodes; missing: E F\n"
-                    "nodes=3              => 7: there is no node `D`: the nodes are A to C\n");
+    SCRIPT(file, " =>");
+    SCRIPT(override, "ring=C+B+A+D nodes=4 => nodes 4;ring C B A D;\n"
+                     "nodes=6              => 1: `ring` names 4 of 6 nodes; missing: E F\n"
+                     "nodes=3              => 7: there is no node `D`: the nodes are A to C\n");
 }

@@ -16,17 +16,17 @@ static struct trace_header programs(uint8_t nodes) {
     return (struct trace_header){ .subject = &subject_program, .elect.nodes = nodes };
 }
 
-static struct draw_menu menu_for(uint8_t nodes, unsigned survives, int messages) {
+static struct schedule_generator generator_for(uint8_t nodes, unsigned survives, int messages) {
     const struct trace_header header = programs(nodes);
     const struct program_profile profile = { .failover_us = US_PER_S,
-                                             .stores = true,
+                                             .uses_storage = true,
                                              .survives.claimed = survives };
-    return draw_menu_of_simulation(&header, &profile, messages);
+    return schedule_generator_for_simulation(&header, &profile, messages);
 }
 
 /* ---- the menu ---- */
 
-static void assert_playable(const char *statements, uint8_t nodes) {
+static void assert_executable(const char *statements, uint8_t nodes) {
     const struct trace_header header = programs(nodes);
     for (const char *at = statements, *end = at + strlen(at); at < end;) {
         struct statement statement;
@@ -35,26 +35,27 @@ static void assert_playable(const char *statements, uint8_t nodes) {
         const char *line = text_next_line(&at, end, &length);
 
         if (!statement_parse(line, length, nodes, &statement, &error) ||
-            !statement_suits(&statement, &header, &error))
+            !statement_validate(&statement, &header, &error))
             fail_msg("%u nodes: %s\n%s", nodes, error.message, statements);
     }
 }
 
-TEST(every_form_on_the_menu_can_be_played_on_programs) {
-    const struct form_words words = { .target = "B", .message = "{\"type\":\"add\"}" };
+TEST(every_available_fault_can_be_injected_into_programs) {
+    const struct fault_params tokens = { .target = "B", .message = "{\"type\":\"add\"}" };
     const struct timers timers = { .vote_timeout_us = US_PER_S, .drift_ppm = 100 };
 
     for (uint8_t nodes = 2; nodes <= NODES_MAX; nodes++) {
-        const struct draw_menu menu = menu_for(nodes, SURVIVES_ALL, MESSAGES);
-        for (int i = 0; i < menu.count; i++) {
-            const struct aimed_fault fault = { .form = menu.form[i], .link = { 0, 1 } };
+        const struct schedule_generator generator = generator_for(nodes, SURVIVES_ALL, MESSAGES);
+        for (int i = 0; i < generator.count; i++) {
+            const struct scheduled_fault fault = { .definition = generator.templates[i],
+                                                   .link = { 0, 1 } };
             struct text begin = text_local(200);
-            if (menu.targets[i] == 0)
+            if (generator.targets[i] == 0)
                 continue;
 
-            fault_add_beginning(&fault, words, &timers, "\n", &begin);
-            assert_playable(begin.data, nodes);
-            assert_playable(fault.form->repair, nodes);
+            fault_format_injection(&fault, tokens, &timers, "\n", &begin);
+            assert_executable(begin.data, nodes);
+            assert_executable(fault.definition->repair, nodes);
         }
     }
 }
@@ -64,71 +65,72 @@ TEST(every_form_on_the_menu_can_be_played_on_programs) {
 /* What the schedules of many seeds have among them. */
 struct drawn {
     unsigned needs; /* a bit for each enum survivable_fault */
-    bool tells, lasts, waits_for_steps;
+    bool sends_messages, lasts, waits_for_steps;
 };
 
-static void take_fault(struct drawn *self, const struct draw_menu *menu,
-                       const struct aimed_fault *fault) {
-    const struct fault_form *form = fault->form;
-    const bool breaks_disk = form->family == FAMILY_DISK && form_has(form, TRAIT_DAMAGES);
+static void record_fault(struct drawn *self, const struct schedule_generator *generator,
+                         const struct scheduled_fault *fault) {
+    const struct fault_template *form = fault->definition;
+    const bool breaks_disk = form->family == FAMILY_DISK && fault_template_has(form, TRAIT_DAMAGES);
 
     int index = 0;
-    while (index < menu->count && menu->form[index] != form)
+    while (index < generator->count && generator->templates[index] != form)
         index++;
 
-    assert_true(index < menu->count && menu->targets[index] != 0);
-    assert_int_equal(form->traits & TRAIT_REAL, 0);
-    assert_true(fault->link[0] < menu->nodes && fault->link[1] < menu->nodes);
-    assert_true(form->family != FAMILY_TELL || fault->message < menu->message_count);
-    assert_true(!fault->is_lasting || form_has(form, TRAIT_MAY_LAST) ||
+    assert_true(index < generator->count && generator->targets[index] != 0);
+    assert_int_equal(form->traits & TRAIT_REAL_TIME, 0);
+    assert_true(fault->link[0] < generator->nodes && fault->link[1] < generator->nodes);
+    assert_true(form->family != FAMILY_TELL || fault->message < generator->message_count);
+    assert_true(!fault->is_permanent || fault_template_has(form, TRAIT_REPAIR_OPTIONAL) ||
                 form->family == FAMILY_LATENCY);
 
     self->needs |= (unsigned)(form->family == FAMILY_WIPE) << SURVIVES_WIPE |
                    (unsigned)(form->family == FAMILY_CLOCK) << SURVIVES_CLOCK_STEP |
                    (unsigned)breaks_disk << SURVIVES_DISK_FAILURE;
-    self->tells |= form->family == FAMILY_TELL;
-    self->lasts |= fault->is_lasting && form->family != FAMILY_LATENCY;
-    self->waits_for_steps |= fault->moment > MOMENT_TOGETHER;
+    self->sends_messages |= form->family == FAMILY_TELL;
+    self->lasts |= fault->is_permanent && form->family != FAMILY_LATENCY;
+    self->waits_for_steps |= fault->trigger > TRIGGER_WITH_PREVIOUS;
 }
 
-static struct drawn draw_many(struct draw_menu menu) {
+static struct drawn draw_many(struct schedule_generator generator) {
     struct drawn drawn = { 0 };
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        const struct schedule schedule = schedule_draw(&menu, seed);
+        const struct schedule schedule = schedule_generate(&generator, seed);
         assert_uint_in_range(schedule.count, 1, SCHEDULE_CAPACITY);
         for (int i = 0; i < schedule.count; i++)
-            take_fault(&drawn, &menu, &schedule.fault[i]);
+            record_fault(&drawn, &generator, &schedule.fault[i]);
     }
 
     return drawn;
 }
 
-TEST(a_cluster_of_any_size_gets_only_what_is_on_its_menu) {
+TEST(a_cluster_of_any_size_gets_only_its_available_faults) {
     for (uint8_t nodes = 2; nodes <= NODES_MAX; nodes++) {
-        struct draw_menu menu = menu_for(nodes, SURVIVES_ALL, MESSAGES);
-        menu.tests_stability = nodes % 2 == 1;
-        assert_true(draw_many(menu).waits_for_steps);
+        struct schedule_generator generator = generator_for(nodes, SURVIVES_ALL, MESSAGES);
+        generator.tests_stability = nodes % 2 == 1;
+        assert_true(draw_many(generator).waits_for_steps);
     }
 }
 
-TEST(a_fault_that_not_every_election_survives_is_drawn_just_if_the_program_names_it) {
+TEST(an_optional_fault_is_generated_only_if_the_program_declares_it) {
     for (unsigned survives = 0; survives <= SURVIVES_ALL; survives++)
-        assert_int_equal(draw_many(menu_for(3, survives, 0)).needs, survives);
+        assert_int_equal(draw_many(generator_for(3, survives, 0)).needs, survives);
 }
 
 /* Does any seed give a program that waives these faults a statement with this word? */
 static bool draws(unsigned waived, const char *word) {
     const struct trace_header header = programs(5);
-    const struct program_profile profile = { US_PER_S, .stores = true,
+    const struct program_profile profile = { US_PER_S, .uses_storage = true,
                                              .survives.waived = (uint16_t)waived };
-    struct draw_menu menu = draw_menu_of_simulation(&header, &profile, MESSAGES);
+    struct schedule_generator generator =
+        schedule_generator_for_simulation(&header, &profile, MESSAGES);
 
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        menu.tests_stability = seed > SEEDS / 2;
-        menu.leaves_faults = seed % 5 == 0;
-        const struct schedule schedule = schedule_draw(&menu, seed);
+        generator.tests_stability = seed > SEEDS / 2;
+        generator.has_permanent_faults = seed % 5 == 0;
+        const struct schedule schedule = schedule_generate(&generator, seed);
         for (int i = 0; i < schedule.count; i++) {
-            if (strstr(schedule.fault[i].form->begin, word) != NULL)
+            if (strstr(schedule.fault[i].definition->inject, word) != NULL)
                 return true;
         }
     }
@@ -136,7 +138,7 @@ static bool draws(unsigned waived, const char *word) {
     return false;
 }
 
-TEST(a_fault_is_drawn_unless_it_is_waived) {
+TEST(a_fault_is_generated_unless_it_is_waived) {
     static const struct {
         unsigned fault;
         const char *word;
@@ -155,17 +157,17 @@ TEST(a_fault_is_drawn_unless_it_is_waived) {
     }
 }
 
-TEST(a_program_is_told_something_just_if_there_are_messages) {
-    assert_false(draw_many(menu_for(3, 0, 0)).tells);
-    assert_true(draw_many(menu_for(3, 0, MESSAGES)).tells);
+TEST(a_program_is_sent_messages_only_if_some_are_specified) {
+    assert_false(draw_many(generator_for(3, 0, 0)).sends_messages);
+    assert_true(draw_many(generator_for(3, 0, MESSAGES)).sends_messages);
 }
 
-TEST(a_fault_lasts_only_if_that_is_asked_for) {
-    struct draw_menu menu = menu_for(5, SURVIVES_ALL, MESSAGES);
-    assert_false(draw_many(menu).lasts);
+TEST(a_fault_is_permanent_only_on_request) {
+    struct schedule_generator generator = generator_for(5, SURVIVES_ALL, MESSAGES);
+    assert_false(draw_many(generator).lasts);
 
-    menu.leaves_faults = true;
-    assert_true(draw_many(menu).lasts);
+    generator.has_permanent_faults = true;
+    assert_true(draw_many(generator).lasts);
 }
 
 /* ---- dropping ---- */
@@ -173,10 +175,10 @@ TEST(a_fault_lasts_only_if_that_is_asked_for) {
 /* A turn of three faults that waits for a vote, and one that waits for an election. */
 static struct schedule two_turns_without(uint64_t dropped) {
     struct schedule schedule = { 4,
-                                 { aimed(MOMENT_VOTE, "pause", TARGET_ACTOR),
-                                   aimed(MOMENT_TOGETHER, "kill", TARGET_VOTERS),
-                                   aimed(MOMENT_TOGETHER, "isolate", TARGET_NEXT),
-                                   aimed(MOMENT_ELECTION, "kill", TARGET_LEADER) } };
+                                 { fault_at(TRIGGER_VOTE, "pause", TARGET_ACTOR),
+                                   fault_at(TRIGGER_WITH_PREVIOUS, "kill", TARGET_VOTERS),
+                                   fault_at(TRIGGER_WITH_PREVIOUS, "isolate", TARGET_NEXT),
+                                   fault_at(TRIGGER_ELECTION, "kill", TARGET_LEADER) } };
     schedule.fault[0].skips = 2;
     schedule.fault[0].delay_hops = 1;
     schedule.fault[0].delay_tenths = 9;
@@ -185,20 +187,20 @@ static struct schedule two_turns_without(uint64_t dropped) {
     return schedule;
 }
 
-TEST(a_turn_keeps_its_moment_as_long_as_it_has_a_fault) {
-    const struct schedule kept = two_turns_without(1 << 0 | 1 << 1);
-    const struct aimed_fault *first = &kept.fault[0];
+TEST(a_turn_keeps_its_trigger_as_long_as_it_has_a_fault) {
+    const struct schedule saved = two_turns_without(1 << 0 | 1 << 1);
+    const struct scheduled_fault *first = &saved.fault[0];
 
-    assert_int_equal(kept.count, 2);
-    assert_true(first->target == TARGET_NEXT && first->moment == MOMENT_VOTE);
+    assert_int_equal(saved.count, 2);
+    assert_true(first->target == TARGET_NEXT && first->trigger == TRIGGER_VOTE);
     assert_true(first->skips == 2 && first->delay_hops == 1 && first->delay_tenths == 9);
-    assert_int_equal(two_turns_without(1 << 1).fault[1].moment, MOMENT_TOGETHER);
+    assert_int_equal(two_turns_without(1 << 1).fault[1].trigger, TRIGGER_WITH_PREVIOUS);
 }
 
 TEST(a_turn_that_is_dropped_leaves_the_next_one_alone) {
-    const struct schedule kept = two_turns_without(schedule_first(3));
+    const struct schedule saved = two_turns_without(schedule_prefix_mask(3));
 
-    assert_int_equal(kept.count, 1);
-    assert_true(kept.fault[0].moment == MOMENT_ELECTION && kept.fault[0].skips == 0);
+    assert_int_equal(saved.count, 1);
+    assert_true(saved.fault[0].trigger == TRIGGER_ELECTION && saved.fault[0].skips == 0);
     assert_int_equal(two_turns_without(UINT64_MAX).count, 0);
 }

@@ -27,7 +27,7 @@
 #include "unit/sim_fixture.h"
 
 static struct rng chance;
-static const struct timers *const timers = &sim.ring.config.timers;
+static const struct timers *const timers = &sim.network.config.timers;
 
 /* With its nodes in random order. */
 static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed) {
@@ -38,7 +38,7 @@ static void random_ring(uint8_t nodes, enum quorum_policy policy, uint64_t seed)
         order[i] = order[at];
         order[at] = i;
     }
-    elect_ring(&config, order, nodes);
+    elect_set_ring(&config, order, nodes);
     prepare(config, seed);
     sim_start(&sim, &sink);
 }
@@ -56,7 +56,7 @@ static void counting_ring(uint8_t nodes, enum quorum_policy policy, int hop_ms, 
     static const uint8_t backwards[NODES_MAX] = { 9, 8, 7, 6, 5, 4, 3, 2, 1, 0 };
     struct elect_config config = config_of(nodes, policy, (struct timers){ .hop_us = MS(hop_ms) });
     if (reversed)
-        elect_ring(&config, backwards + NODES_MAX - nodes, nodes);
+        elect_set_ring(&config, backwards + NODES_MAX - nodes, nodes);
     memset(sent, 0, sizeof sent);
     prepare(config, 1);
     on_event = count_message;
@@ -77,7 +77,7 @@ TEST(a_common_start_costs_one_pre_vote_round_the_ring) {
 
 /* Chang and Roberts, CACM 22(5), 1979: at worst n(n+1)/2 and at best 2n-1, by the order of the ids.
  * Hops are so slow that all nodes campaign before they hear of each other. */
-TEST(the_ring_of_the_textbook_sends_what_the_textbook_says) {
+TEST(the_textbook_ring_sends_the_textbook_number_of_messages) {
     for (uint8_t n = NODES_MIN; n <= NODES_MAX; n++) {
         assert_int_equal(candidacies(n, QUORUM_NONE, 20, false), n * (n + 1) / 2);
         assert_int_equal(candidacies(n, QUORUM_NONE, 20, true), 2 * n - 1);
@@ -105,17 +105,17 @@ TEST(slow_links_do_not_multiply_messages) {
 
 /* Loses the message if it is on its way, unless this is its last hop: no node comes after that. */
 static bool lose(uint64_t id) {
-    for (int i = 0; i < seen.flight_count; i++) {
-        const struct state_flight *flight = &seen.flight[i];
+    for (int i = 0; i < seen.in_flight_count; i++) {
+        const struct state_message *flight = &seen.in_flight[i];
         if (flight->id != id || flight->to == flight->origin)
             continue;
-        return sim_lose(&sim, id, flight->to, DROP_LOSS);
+        return sim_drop(&sim, id, flight->to, DROP_LOSS);
     }
     return false;
 }
 
 /* All campaign at once, so that messages of several nodes wait for the same neighbour. */
-TEST(a_lost_message_costs_one_time_out) {
+TEST(a_lost_message_costs_one_timeout) {
     for (uint8_t nodes = 3; nodes <= NODES_MAX; nodes++) {
         int lost = 0;
         for (uint64_t id = 1; id <= 2u * nodes * nodes; id++) {
@@ -135,7 +135,7 @@ TEST(a_lost_message_costs_one_time_out) {
 static void check_one_lease(const struct event *event) {
     if (event->kind != EVENT_LEASE)
         return;
-    for (uint8_t node = 0; node < sim.ring.config.nodes; node++) {
+    for (uint8_t node = 0; node < sim.network.config.nodes; node++) {
         assert_true(node == event->node || !leads(node));
     }
 }
@@ -147,7 +147,7 @@ static void run_at_least(int ms) {
 
 /* The leader resigns; all must follow another within three rounds of hops.  Returns that one. */
 static uint8_t hand_over(void) {
-    const int64_t due_us = sim.ring.now_us + 3 * sim.ring.config.nodes * timers->hop_us;
+    const int64_t due_us = sim.network.now_us + 3 * sim.network.config.nodes * timers->hop_us;
     const uint8_t old = agreed();
     on_event = check_one_lease;
     command(text_temp("resign %s", node_name(old)));
@@ -155,11 +155,11 @@ static uint8_t hand_over(void) {
     while (agreed() == NODE_NONE) {
         assert_true(sim_step(&sim, due_us, &sink));
         /* The events show of each follower when it will campaign. */
-        for (uint8_t i = 0; i < sim.ring.config.nodes; i++) {
-            const struct ring_node *node = &sim.ring.node[i];
+        for (uint8_t i = 0; i < sim.network.config.nodes; i++) {
+            const struct network_node *node = &sim.network.node[i];
             if (!node->alive || node->elect.role != ROLE_FOLLOWER)
                 continue;
-            const int64_t at_us = elect_pre_vote_deadline(&node->elect, &sim.ring.config);
+            const int64_t at_us = elect_pre_vote_deadline(&node->elect, &sim.network.config);
             assert_int_equal(state_next_pre_vote_us(&seen, i),
                              node_clock_cluster(&node->clock, at_us));
             assert_int_equal(seen.node[i].resigned, node->elect.resigned);
@@ -169,7 +169,7 @@ static uint8_t hand_over(void) {
     return agreed();
 }
 
-TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_dead_node_in_the_ring) {
+TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_down_node_in_the_ring) {
     for (uint64_t seed = 1; seed <= 60; seed++) {
         rng_init(&chance, seed);
         for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
@@ -195,14 +195,14 @@ TEST(the_next_best_node_takes_over_within_three_rounds_even_with_a_dead_node_in_
 
 /* One-way cuts that leave a connected quorum, wherever it is. */
 static void cut_links(void) {
-    const uint8_t nodes = sim.ring.config.nodes;
+    const uint8_t nodes = sim.network.config.nodes;
     const struct node_set all = set_all(nodes);
     for (uint32_t left = 1 + rng_below(&chance, 3u * nodes); left > 0; left--) {
         const uint8_t from = (uint8_t)rng_below(&chance, nodes);
         const uint8_t to = (uint8_t)((from + 1 + rng_below(&chance, nodes - 1u)) % nodes);
-        struct cuts wanted = sim.ring.cuts;
-        wanted.blocked[from] = set_with(wanted.blocked[from], to);
-        if (!quorum_is_connected(QUORUM_MAJORITY, nodes, all, all, wanted.blocked))
+        struct cuts requested = sim.network.cuts;
+        requested.blocked[from] = set_with(requested.blocked[from], to);
+        if (!quorum_is_connected(QUORUM_MAJORITY, nodes, all, all, requested.blocked))
             continue;
         command(text_temp("cut %s > %s", node_name(from), node_name(to)));
     }
@@ -211,7 +211,7 @@ static void cut_links(void) {
 /* Does one node lead from the bound of L1 on, for twice as long again? */
 static bool finds_a_steady_leader(void) {
     run_for(timers_recovery_us(timers));
-    const int64_t end_us = sim.ring.now_us + 2 * timers_recovery_us(timers);
+    const int64_t end_us = sim.network.now_us + 2 * timers_recovery_us(timers);
     const uint8_t first = leader();
     while (leader() == first && sim_step(&sim, end_us, NULL))
         continue;
@@ -230,7 +230,7 @@ static void cut_random_rings(enum quorum_policy policy, bool slow_before) {
             command(text_temp("delay %s", short_duration(timers->heartbeat_us).data));
             run_for(rng_below(&chance, 20) * timers->lease_us / 4);
             command("delay 0");
-            command(text_temp("isolate %s", short_set(set_all(sim.ring.config.nodes)).data));
+            command(text_temp("isolate %s", short_set(set_all(sim.network.config.nodes)).data));
             command("heal");
         }
         cut_links();
@@ -244,29 +244,30 @@ TEST(a_connected_quorum_has_a_steady_leader_whatever_else_is_cut) {
     cut_random_rings(QUORUM_MAJORITY, false);
 }
 
-TEST(so_it_has_after_a_time_of_slow_links) {
+TEST(a_connected_quorum_has_a_steady_leader_after_a_period_of_slow_links) {
     cut_random_rings(QUORUM_ACTIVE, true);
     cut_random_rings(QUORUM_MAJORITY, true);
 }
 
 /* It acknowledges every message, and can pass one on only to the node before it. */
-static bool survives_a_mute_node(enum quorum_policy policy, uint8_t mute, struct rule_set broken) {
+static bool survives_a_node_that_cannot_send(enum quorum_policy policy, uint8_t receive_only,
+                                             struct rule_set broken) {
     ring_of(4, policy);
-    sim.ring.config.broken = broken;
+    sim.network.config.broken = broken;
     run_for(MS(1000));
-    command(text_temp("cut %s > %s", node_name(mute), node_name((mute + 1) % 4)));
-    command(text_temp("cut %s > %s", node_name(mute), node_name((mute + 2) % 4)));
+    command(text_temp("cut %s > %s", node_name(receive_only), node_name((receive_only + 1) % 4)));
+    command(text_temp("cut %s > %s", node_name(receive_only), node_name((receive_only + 2) % 4)));
     return finds_a_steady_leader();
 }
 
-TEST(a_node_that_hears_but_is_not_heard_stops_a_ring_only_without_direct_messages) {
+TEST(a_node_that_receives_but_cannot_send_stops_a_ring_only_without_direct_messages) {
     const struct rule_set intact = { 0 };
     int stopped = 0;
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
-        for (uint8_t mute = A; mute <= D; mute++) {
-            assert_true(survives_a_mute_node(policy, mute, intact));
-            stopped +=
-                !survives_a_mute_node(policy, mute, rule_break(intact, RULE_DIRECT_MESSAGES));
+        for (uint8_t receive_only = A; receive_only <= D; receive_only++) {
+            assert_true(survives_a_node_that_cannot_send(policy, receive_only, intact));
+            stopped += !survives_a_node_that_cannot_send(policy, receive_only,
+                                                         rule_break(intact, RULE_DIRECT_MESSAGES));
         }
     }
     assert_true(stopped > 0);
@@ -276,13 +277,13 @@ TEST(a_node_that_hears_but_is_not_heard_stops_a_ring_only_without_direct_message
 
 static void set_node(uint8_t node, enum role role, struct hard_state hard_state,
                      int64_t vote_until_us, int64_t heartbeat_us) {
-    struct elect *elect = &sim.ring.node[node].elect;
-    const int64_t now_us = ring_local_us(&sim.ring, node);
+    struct elect *elect = &sim.network.node[node].elect;
+    const int64_t now_us = network_local_us(&sim.network, node);
     elect->role = role;
     elect->hard_state = hard_state;
     elect->vote_until_us = now_us + vote_until_us;
     elect->candidate_since_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us;
-    elect->heartbeat_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us + heartbeat_us;
+    elect->next_heartbeat_us = role == ROLE_FOLLOWER ? TIME_PAST : now_us + heartbeat_us;
     sim_schedule(&sim, node);
 }
 
@@ -300,13 +301,13 @@ TEST(an_elected_node_gives_up_in_time_although_its_term_rises) {
     assert_int_not_equal(agreed(), NODE_NONE);
 }
 
-static struct judge_safety judge;
+static struct safety_checker checker;
 
 static void check_safety(const struct event *event) {
     struct violations found = { 0 };
-    judge_safety_event(&judge, event, &found);
+    safety_checker_event(&checker, event, &found);
     if (found.count > 0)
-        fail_msg("%s", found.v[0].detail);
+        fail_msg("%s", found.items[0].detail);
 }
 
 /* Its leader may lead again; for the others no term is left.  The list of `active` knows that the
@@ -314,17 +315,17 @@ static void check_safety(const struct event *event) {
 TEST(in_the_greatest_term_no_node_votes_for_a_second_leader) {
     for (enum quorum_policy policy = QUORUM_ACTIVE; policy <= QUORUM_MAJORITY; policy++) {
         prepare(config_of(3, policy, (struct timers){ 0 }), 42);
-        judge_safety_init(&judge, &(struct trace_header){ .subject = &subject_builtin,
-                                                          .elect = sim.ring.config });
+        safety_checker_init(&checker, &(struct trace_header){ .subject = &subject_builtin,
+                                                              .elect = sim.network.config });
         on_event = check_safety;
         for (uint8_t node = A; node <= C; node++)
-            sim.ring.node[node].hard_state.term = UINT32_MAX - 1;
+            sim.network.node[node].hard_state.term = UINT32_MAX - 1;
         sim_start(&sim, &sink);
         run_until(MS(10));
         assert_true(agreed() == A && seen.node[A].lease_term == UINT32_MAX);
         show("lease");
-        PLAY("10 kill A\n"
-             "4000\n");
+        EXPECT_TRACE("10 kill A\n"
+                     "4000\n");
         command("revive A");
         run_for(MS(4000));
         assert_int_equal(agreed(), policy == QUORUM_ACTIVE ? NODE_NONE : A);

@@ -13,36 +13,36 @@
 #include "unit/notation.h"
 
 static struct sim sim;
-static struct text *told;
+static struct text *output;
 
-static void tell_arrival(struct event_sink *self, const struct event *event) {
+static void print_arrival(struct event_sink *self, const struct event *event) {
     if (event->kind != EVENT_DELIVER && event->kind != EVENT_DROP)
         return;
 
-    text_addf(told, "%s#%d %s %s", told->length > 0 ? ", " : "", (int)event->id,
+    text_addf(output, "%s#%d %s %s", output->length > 0 ? ", " : "", (int)event->id,
               event->kind == EVENT_DELIVER ? "at" : "lost at", ms_of(event->t_us).data);
 }
 
-static struct event_sink sink = { tell_arrival };
+static struct event_sink sink = { print_arrival };
 
 /* ---- nodes that do nothing ---- */
 
-static bool on_start(struct ring *ring, uint8_t node, struct event *event) {
+static bool on_start(struct network *network, uint8_t node, struct event *event) {
     return true;
 }
 
-static int64_t never(const struct ring *ring, uint8_t node) {
+static int64_t never(const struct network *network, uint8_t node) {
     return TIME_NEVER;
 }
 
-static void on_stop(struct ring *ring, uint8_t node) {}
-static void ignore_frame(struct ring *ring, uint8_t node, const struct frame *frame) {}
-static void ignore_command(struct ring *ring, uint8_t node, const struct command *command) {}
+static void on_stop(struct network *network, uint8_t node) {}
+static void ignore_frame(struct network *network, uint8_t node, const struct frame *frame) {}
+static void ignore_command(struct network *network, uint8_t node, const struct command *command) {}
 
 static void silent_nodes(void) {
     static const struct node_kind silent = { .start = on_start,
                                              .stop = on_stop,
-                                             .take = ignore_frame,
+                                             .receive = ignore_frame,
                                              .next_local_us = never,
                                              .command = ignore_command,
                                              .links_changed = sim_links_changed };
@@ -50,20 +50,20 @@ static void silent_nodes(void) {
         config_of(3, QUORUM_NONE, (struct timers){ .hop_us = MS(1) });
 
     sim_init(&sim, &config, 1);
-    sim.ring.kind = &silent;
+    sim.network.kind = &silent;
     sim_start(&sim, &sink);
 }
 
 /* A command, `send X Y`, or `until T`, which tells what arrives.  Messages are numbered from 1. */
 static void step(const char *line, struct text *out) {
     struct command command;
-    told = out;
+    output = out;
 
-    if (take(&line, "send")) {
-        (void)ring_send(&sim.ring, node_of(line + 2), &(struct message){ .from = node_of(line) },
-                        NULL);
-    } else if (take(&line, "until")) {
-        const int64_t until_us = MS(take_number(&line));
+    if (consume(&line, "send")) {
+        (void)network_send(&sim.network, node_of(line + 2),
+                           &(struct message){ .from = node_of(line) }, NULL);
+    } else if (consume(&line, "until")) {
+        const int64_t until_us = MS(consume_number(&line));
         while (sim_step(&sim, until_us, &sink))
             continue;
     } else {
@@ -74,25 +74,25 @@ static void step(const char *line, struct text *out) {
 
 /* ---- tests ---- */
 
-TEST(held_messages_arrive_in_their_order_with_those_that_were_on_their_way) {
+TEST(held_messages_arrive_in_order_with_those_that_were_in_flight) {
     silent_nodes();
-    STORY(step, "send A B\n"
-                "hold A > B\n"
-                "send A B\n"
-                "send C B\n"
-                "send B A\n"
-                "until 50 => #3 at 1, #4 at 1\n"
-                "send A B\n"
-                "heal\n"
-                "until 60 => #1 at 50, #2 at 50, #5 at 51\n");
+    SCRIPT(step, "send A B\n"
+                 "hold A > B\n"
+                 "send A B\n"
+                 "send C B\n"
+                 "send B A\n"
+                 "until 50 => #3 at 1, #4 at 1\n"
+                 "send A B\n"
+                 "heal\n"
+                 "until 60 => #1 at 50, #2 at 50, #5 at 51\n");
 }
 
 TEST(nothing_is_due_while_all_messages_are_held) {
     silent_nodes();
-    STORY(step, "send A B\n"
-                "reorder 100\n"
-                "send A B\n"
-                "hold A B\n");
+    SCRIPT(step, "send A B\n"
+                 "reorder 100\n"
+                 "send A B\n"
+                 "hold A B\n");
 
     assert_true(sim_next_us(&sim) == TIME_NEVER);
     assert_false(sim_deliver(&sim, 1));
@@ -100,29 +100,29 @@ TEST(nothing_is_due_while_all_messages_are_held) {
 
 TEST(held_messages_outlast_a_restart_but_need_a_receiver_at_the_heal) {
     silent_nodes();
-    STORY(step, "hold A B\n"
-                "hold A C\n"
-                "send A B\n"
-                "send A C\n"
-                "until 10\n"
-                "kill A B C\n"
-                "until 20\n"
-                "revive B\n"
-                "heal\n"
-                "until 30 => #1 at 20, #2 lost at 20\n");
+    SCRIPT(step, "hold A B\n"
+                 "hold A C\n"
+                 "send A B\n"
+                 "send A C\n"
+                 "until 10\n"
+                 "kill A B C\n"
+                 "until 20\n"
+                 "revive B\n"
+                 "heal\n"
+                 "until 30 => #1 at 20, #2 lost at 20\n");
 }
 
 TEST(a_cut_after_the_heal_loses_held_messages_and_another_hold_keeps_them) {
     silent_nodes();
-    STORY(step, "hold A B\n"
-                "hold A C\n"
-                "send A B\n"
-                "send A C\n"
-                "until 10\n"
-                "heal\n"
-                "cut A B\n"
-                "hold A C\n"
-                "until 20 => #1 lost at 10\n"
-                "heal\n"
-                "until 30 => #2 at 20\n");
+    SCRIPT(step, "hold A B\n"
+                 "hold A C\n"
+                 "send A B\n"
+                 "send A C\n"
+                 "until 10\n"
+                 "heal\n"
+                 "cut A B\n"
+                 "hold A C\n"
+                 "until 20 => #1 lost at 10\n"
+                 "heal\n"
+                 "until 30 => #2 at 20\n");
 }

@@ -17,10 +17,10 @@
 
 #include "unit/sim_fixture.h"
 
-static struct story incident;
+static struct incident incident;
 
-static void follow_story(const struct event *event) {
-    story_event(&incident, &seen, event);
+static void update_incident(const struct event *event) {
+    incident_on_event(&incident, &seen, event);
 }
 
 /* `MS COMMAND` gives the command and runs for so long.  A story that is not over ends in `...`. */
@@ -31,69 +31,69 @@ static void then(const char *text, struct text *out) {
         command(line);
     if (for_us > 0)
         run_for(for_us);
-    struct story now = incident;
-    story_time(&now, &seen, sim.ring.now_us);
+    struct incident now = incident;
+    incident_on_time(&now, &seen, sim.network.now_us);
     for (int i = 0; i < now.count; i++) {
         if (i > 0)
             text_add(out, "; ");
-        story_step_describe(&now.step[i], STORY_BRIEF, out);
+        incident_step_describe(&now.steps[i], INCIDENT_BRIEF, out);
     }
-    if (!now.over)
+    if (!now.is_over)
         text_add(out, " ...");
 }
 
 static void a_second_of(uint8_t nodes, enum quorum_policy policy) {
     prepare(config_of(nodes, policy, (struct timers){ 0 }), 42);
-    story_init(&incident);
-    on_event = follow_story;
+    incident_init(&incident);
+    on_event = update_incident;
     sim_start(&sim, &sink);
     run_for(MS(1000));
 }
 
 TEST(a_leader_is_elected_hands_over_and_is_killed) {
     a_second_of(5, QUORUM_MAJORITY);
-    STORY(then,
-          "0 => all start; pre-vote by A; A requests votes; A leads term 1\n"
-          "1000 resign A => A resigns; pre-vote by B; B requests votes; B leads term 2\n"
-          "1000 kill B "
-          "=> B is killed; vote for B expires; pre-vote by A; A requests votes; A leads term 3\n");
+    SCRIPT(then,
+           "0 => all start; pre-vote by A; A requests votes; A leads term 1\n"
+           "1000 resign A => A resigns; pre-vote by B; B requests votes; B leads term 2\n"
+           "1000 kill B "
+           "=> B is killed; vote for B expires; pre-vote by A; A requests votes; A leads term 3\n");
 }
 
 TEST(a_leader_is_paused_and_finds_another_when_it_resumes) {
     a_second_of(5, QUORUM_MAJORITY);
-    STORY(then,
-          "1000 pause A => A is paused; A's lease expires; vote for A expires; pre-vote by B; "
-          "B requests votes; B leads term 2\n"
-          "1000 resume A => A resumes; A follows B\n");
+    SCRIPT(then,
+           "1000 pause A => A is paused; A's lease expires; vote for A expires; pre-vote by B; "
+           "B requests votes; B leads term 2\n"
+           "1000 resume A => A resumes; A follows B\n");
 }
 
-TEST(a_leader_is_cut_off_and_its_links_are_healed_one_by_one) {
+TEST(a_leader_is_isolated_and_its_links_are_healed_one_by_one) {
     a_second_of(3, QUORUM_MAJORITY);
-    STORY(then, "2000 isolate A => partition A|BC; heartbeat lost; A's lease expires; "
-                "vote for A expires; pre-vote by B; B requests votes; B leads term 2\n"
-                "0 heal A B => [...]\n"
-                "1000 heal A C => links are healed; A follows B\n");
+    SCRIPT(then, "2000 isolate A => partition A|BC; heartbeat lost; A's lease expires; "
+                 "vote for A expires; pre-vote by B; B requests votes; B leads term 2\n"
+                 "0 heal A B => [...]\n"
+                 "1000 heal A C => links are healed; A follows B\n");
 }
 
-TEST(a_partition_costs_only_a_leader_in_the_minority_its_place) {
+TEST(a_partition_deposes_only_a_leader_in_the_minority) {
     a_second_of(5, QUORUM_ACTIVE);
-    STORY(then,
-          "2000 partition A B | C D E => partition AB|CDE; heartbeat lost; A's lease expires; "
-          "vote for A expires; pre-vote by C; C requests votes; C leads term 2\n"
-          "1000 heal => links are healed; A,B follow C\n");
+    SCRIPT(then,
+           "2000 partition A B | C D E => partition AB|CDE; heartbeat lost; A's lease expires; "
+           "vote for A expires; pre-vote by C; C requests votes; C leads term 2\n"
+           "1000 heal => links are healed; A,B follow C\n");
     a_second_of(5, QUORUM_MAJORITY);
-    STORY(then, "2000 partition A B C | D E => partition ABC|DE; heartbeat lost; A still leads\n");
+    SCRIPT(then, "2000 partition A B C | D E => partition ABC|DE; heartbeat lost; A still leads\n");
 }
 
-TEST(without_a_majority_the_story_goes_on_and_repetitions_are_one_step) {
+TEST(without_a_majority_the_incident_continues_and_repetitions_are_one_step) {
     a_second_of(5, QUORUM_MAJORITY);
-    STORY(then, "9000 partition A B | C D | E "
-                "=> partition AB|CD|E; heartbeat lost; A's lease expires; no quorum; pre-vote by "
-                "all ...\n");
-    assert_true(incident.step[4].times > 5);
-    STORY(then,
-          "1000 heal => partition AB|CD|E; heartbeat lost; A's lease expires; no quorum; "
-          "pre-vote by all; links are healed; pre-vote by B; B requests votes; B leads term 2\n");
+    SCRIPT(then, "9000 partition A B | C D | E "
+                 "=> partition AB|CD|E; heartbeat lost; A's lease expires; no quorum; pre-vote by "
+                 "all ...\n");
+    assert_true(incident.steps[4].repeat_count > 5);
+    SCRIPT(then,
+           "1000 heal => partition AB|CD|E; heartbeat lost; A's lease expires; no quorum; "
+           "pre-vote by all; links are healed; pre-vote by B; B requests votes; B leads term 2\n");
 }
 
 TEST(a_candidate_dies_in_its_election) {
@@ -101,44 +101,45 @@ TEST(a_candidate_dies_in_its_election) {
     command("kill A");
     while (seen.node[B].role != ROLE_CANDIDATE)
         run_for(MS(1));
-    STORY(then,
-          "1000 kill B => A is killed; vote for A expires; pre-vote by B; B requests votes; "
-          "B is killed; vote for B expires; pre-vote by C; C requests votes; C leads term 3\n");
+    SCRIPT(then,
+           "1000 kill B => A is killed; vote for A expires; pre-vote by B; B requests votes; "
+           "B is killed; vote for B expires; pre-vote by C; C requests votes; C leads term 3\n");
 }
 
 TEST(nodes_die_and_return) {
     a_second_of(3, QUORUM_MAJORITY);
-    STORY(then, "1000 kill A B C => all are killed; no node is running ...\n"
-                "1000 revive A B C => all are killed; no node is running; all are back; vote for A "
-                "expires; "
-                "pre-vote by A; A requests votes; A leads term 2\n");
+    SCRIPT(then,
+           "1000 kill A B C => all are killed; no node is running ...\n"
+           "1000 revive A B C => all are killed; no node is running; all are back; vote for A "
+           "expires; "
+           "pre-vote by A; A requests votes; A leads term 2\n");
     a_second_of(5, QUORUM_ACTIVE);
-    STORY(then, "1000 kill C => C is killed; A still leads\n"
-                "2000 revive C => C is back; C follows A\n");
+    SCRIPT(then, "1000 kill C => C is killed; A still leads\n"
+                 "2000 revive C => C is back; C follows A\n");
 }
 
 TEST(a_fault_at_the_very_end_of_an_incident_begins_another) {
     a_second_of(5, QUORUM_MAJORITY);
     command("kill A");
-    while (!incident.over) {
+    while (!incident.is_over) {
         run_for(100);
-        story_time(&incident, &seen, sim.ring.now_us);
+        incident_on_time(&incident, &seen, sim.network.now_us);
     }
-    STORY(then, "0 kill B => B is killed ...\n"
-                "0 note nothing => B is killed ...\n"
-                "0 kill B => B is killed ...\n");
-    assert_int_equal(incident.step[0].times, 1);
+    SCRIPT(then, "0 kill B => B is killed ...\n"
+                 "0 note nothing => B is killed ...\n"
+                 "0 kill B => B is killed ...\n");
+    assert_int_equal(incident.steps[0].repeat_count, 1);
 }
 
-TEST(a_leader_that_is_cut_off_is_not_well_just_because_its_clock_is_slow) {
+TEST(an_isolated_leader_is_not_healthy_just_because_its_clock_is_slow) {
     a_second_of(3, QUORUM_MAJORITY);
     command("drift A -600000");
-    STORY(then, "100 isolate A => [...] ...");
+    SCRIPT(then, "100 isolate A => [...] ...");
 }
 
 TEST(a_split_brain_heals) {
     a_second_of(5, QUORUM_NONE);
-    STORY(
+    SCRIPT(
         then,
         "2000 partition A B | C D E => partition AB|CDE; vote for A expires; pre-vote by C,D,E; "
         "C announces itself; C leads term 2; split brain; resource refuses A ...\n"
@@ -151,40 +152,41 @@ TEST(a_split_brain_heals) {
 
 static int incidents, long_ones, without_cause;
 
-static void check_story(const struct story *whole) {
+static void check_incident(const struct incident *whole) {
     if (whole->count == 0)
         return;
     incidents++;
     long_ones += whole->count > 10;
-    without_cause += whole->step[0].kind == STORY_HEARTBEAT;
-    assert_true(whole->step[0].kind != STORY_PRE_VOTE && whole->step[0].kind != STORY_FOLLOW);
+    without_cause += whole->steps[0].kind == INCIDENT_HEARTBEAT;
+    assert_true(whole->steps[0].kind != INCIDENT_PRE_VOTE &&
+                whole->steps[0].kind != INCIDENT_FOLLOW);
     for (int i = 0; i < whole->count; i++) {
-        const struct story_step *step = &whole->step[i];
+        const struct incident_step *step = &whole->steps[i];
         struct text brief = text_local(200), full = text_local(200);
-        story_step_describe(step, STORY_BRIEF, &brief);
-        story_step_describe(step, STORY_SHORT, &full);
+        incident_step_describe(step, INCIDENT_BRIEF, &brief);
+        incident_step_describe(step, INCIDENT_SHORT, &full);
         assert_uint_in_range(text_columns(brief.data), 1, 18);
         assert_uint_in_range(text_columns(full.data), 1, 35);
-        assert_int_equal(text_columns(story_info_of(step)->glyph), 1);
-        assert_true(step->first <= step->last && step->last <= seen.events);
+        assert_int_equal(text_columns(incident_step_info_of(step)->glyph), 1);
+        assert_true(step->first_event <= step->last_event && step->last_event <= seen.events);
         assert_true(step->t_us >= (i > 0 ? step[-1].t_us : whole->began_us));
     }
 }
 
-static void check_each_story(const struct event *event) {
-    const struct story before = incident;
-    follow_story(event);
+static void check_each_incident(const struct event *event) {
+    const struct incident before = incident;
+    update_incident(event);
     if (incident.began_us != before.began_us)
-        check_story(&before);
+        check_incident(&before);
 }
 
 /* Random faults follow each other too closely for an incident that has no recent cause. */
 static void lose_messages_for_long(struct fault_plan *plan) {
     assert_true(command_parse("loss 30", plan->config.nodes, &plan->fault[plan->count++].command));
-    plan->as_done = true;
-    plan->calm_us = 20 * plan->config.timers.lease_us;
-    plan->end_us = plan->calm_us + 2 * plan_recovery_us(plan);
-    plan_add_cures(plan);
+    plan->is_recorded = true;
+    plan->faults_end_us = 20 * plan->config.timers.lease_us;
+    plan->end_us = plan->faults_end_us + 2 * plan_recovery_us(plan);
+    plan_add_final_repairs(plan);
 }
 
 TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
@@ -201,20 +203,20 @@ TEST(random_incidents_are_short_and_in_order_and_end_with_the_leader) {
             lose_messages_for_long(&plan);
         state_init(&seen,
                    &(struct trace_header){ .subject = &subject_builtin, .elect = plan.config });
-        story_init(&incident);
-        on_event = check_each_story;
-        trial_play(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
-        assert_int_equal(result.cause, CAUSE_HELD);
-        story_time(&incident, &seen, result.end_us);
-        check_story(&incident);
+        incident_init(&incident);
+        on_event = check_each_incident;
+        trial_execute(&trial, &plan, &(struct run_spec){ 0 }, &sink, &result);
+        assert_int_equal(result.cause, CAUSE_PASSED);
+        incident_on_time(&incident, &seen, result.end_us);
+        check_incident(&incident);
         if (state_leader(&seen, result.end_us) == NODE_NONE)
             continue; /* all are dead */
-        if (!incident.over)
+        if (!incident.is_over)
             fail_msg("seed %d: the incident is not over", (int)seed);
         int last = incident.count - 1;
-        while (incident.step[last].kind == STORY_REFUSED)
+        while (incident.steps[last].kind == INCIDENT_WRITE_REFUSED)
             last--; /* a node that woke up late */
-        assert_int_equal(incident.step[last].node, state_leader(&seen, result.end_us));
+        assert_int_equal(incident.steps[last].node, state_leader(&seen, result.end_us));
     }
     assert_true(without_cause > 0);                    /* lost messages, long after the command */
     assert_uint_in_range(long_ones, 0, incidents / 4); /* several faults in one */

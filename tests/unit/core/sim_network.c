@@ -26,227 +26,228 @@ static void led_by_a(enum quorum_policy policy, const char *kinds) {
     show(kinds);
 }
 
-TEST(all_start_at_once_and_the_first_leader_leads_after_two_rounds) {
+TEST(all_nodes_start_together_and_the_first_leader_leads_after_two_rounds) {
     prepare(config_of(3, QUORUM_ACTIVE, (struct timers){ 0 }), 42);
     sim_start(&sim, &sink);
     assert_true(seen.events == 3 && set_equal(state_live(&seen), set_all(3)));
     show("pre_vote role follow lease leader_write write");
-    PLAY("0 A campaigns\n"
-         "3 A is candidate in term 1\n"
-         "4 B follows A in term 1\n"
-         "5 C follows A in term 1\n"
-         "6 A is leader in term 1\n"
-         "6 A leases term 1 by ABC until 268, list 1\n"
-         "6 A writes in term 1\n"
-         "7 A passes in term 1\n"
-         "112 A leases term 1 by ABC until 374, list 1\n"
-         "112 A writes in term 1\n"
-         "113 A passes in term 1\n"
-         "120\n");
+    EXPECT_TRACE("0 A campaigns\n"
+                 "3 A is candidate in term 1\n"
+                 "4 B follows A in term 1\n"
+                 "5 C follows A in term 1\n"
+                 "6 A is leader in term 1\n"
+                 "6 A leases term 1 by ABC until 268, list 1\n"
+                 "6 A writes in term 1\n"
+                 "7 A passes in term 1\n"
+                 "112 A leases term 1 by ABC until 374, list 1\n"
+                 "112 A writes in term 1\n"
+                 "113 A passes in term 1\n"
+                 "120\n");
 }
 
 TEST(a_message_takes_a_hop_and_arrives_before_all_that_it_causes) {
     ring_of(3, QUORUM_ACTIVE);
-    PLAY("0 A campaigns\n"
-         "0 A sends A's pre-vote #1 to B\n"
-         "1 B gets A's pre-vote #1 from A\n"
-         "1 B sends A's acknowledgement #2 to A\n"
-         "1 B sends A's pre-vote #3 to C\n"
-         "1\n");
+    EXPECT_TRACE("0 A campaigns\n"
+                 "0 A sends A's pre-vote #1 to B\n"
+                 "1 B gets A's pre-vote #1 from A\n"
+                 "1 B sends A's acknowledgement #2 to A\n"
+                 "1 B sends A's pre-vote #3 to C\n"
+                 "1\n");
     run_until(MS(3));
-    PLAY("4 C gets A's acknowledgement #6 from A\n"
-         "4 B gets A's heartbeat #7 from A\n"
-         "4 B sends A's acknowledgement #8 to A\n"
-         "4 B votes for A in term 1 until 274.354\n"
-         "4 B follows A in term 1\n"
-         "4 B sends A's heartbeat #9 to C\n"
-         "4\n");
+    EXPECT_TRACE("4 C gets A's acknowledgement #6 from A\n"
+                 "4 B gets A's heartbeat #7 from A\n"
+                 "4 B sends A's acknowledgement #8 to A\n"
+                 "4 B votes for A in term 1 until 274.354\n"
+                 "4 B follows A in term 1\n"
+                 "4 B sends A's heartbeat #9 to C\n"
+                 "4\n");
 }
 
 TEST(at_one_instant_messages_come_before_timers) {
     ring_of(3, QUORUM_NONE); /* where B does not give way */
     run_until(MS(1));
     show("deliver pre_vote");
-    PLAY("2 A gets A's acknowledgement #2 from B\n"
-         "2 C gets A's pre-vote #3 from B\n"
-         "2 B campaigns\n"
-         "2\n");
+    EXPECT_TRACE("2 A gets A's acknowledgement #2 from B\n"
+                 "2 C gets A's pre-vote #3 from B\n"
+                 "2 B campaigns\n"
+                 "2\n");
 }
 
 TEST(time_moves_to_the_next_thing_that_is_due_or_as_far_as_it_is_asked_to) {
     ring_of(3, QUORUM_MAJORITY);
-    assert_true(sim_step(&sim, MS(10), &sink) && sim.ring.now_us == 0);
-    assert_true(sim_step(&sim, MS(10), &sink) && sim.ring.now_us == MS(1));
-    assert_true(!sim_step(&sim, 1500, &sink) && sim.ring.now_us == 1500);
+    assert_true(sim_step(&sim, MS(10), &sink) && sim.network.now_us == 0);
+    assert_true(sim_step(&sim, MS(10), &sink) && sim.network.now_us == MS(1));
+    assert_true(!sim_step(&sim, 1500, &sink) && sim.network.now_us == 1500);
     command("kill A B C");
     run_until(MS(10000));
-    PLAY("1000000\n");
-    assert_int_equal(sim.ring.now_us, MS(1000000));
+    EXPECT_TRACE("1000000\n");
+    assert_int_equal(sim.network.now_us, MS(1000000));
 }
 
 TEST(after_a_kill_the_next_best_leads_when_its_vote_ends) {
     led_by_a(QUORUM_ACTIVE, "stop membership pre_vote lease skip");
-    PLAY("60 kill A\n"
-         "60 A stops\n"
-         "60 list 2 BC\n"
-         "276.354 B campaigns\n"
-         "280.354 B leases term 2 by BC until 543.354, list 2\n"
-         "300\n");
+    EXPECT_TRACE("60 kill A\n"
+                 "60 A stops\n"
+                 "60 list 2 BC\n"
+                 "276.354 B campaigns\n"
+                 "280.354 B leases term 2 by BC until 543.354, list 2\n"
+                 "300\n");
     assert_int_equal(agreed(), B);
 }
 
 TEST(a_second_change_of_the_list_waits_for_the_membership_delay) {
     led_by_a(QUORUM_ACTIVE, "membership");
-    PLAY("60 kill C\n"
-         "60 list 2 AB\n"
-         "60 kill B\n"
-         "60 list 2 AB leaving B\n"
-         "327.677 list 3 A\n"
-         "400\n");
+    EXPECT_TRACE("60 kill C\n"
+                 "60 list 2 AB\n"
+                 "60 kill B\n"
+                 "60 list 2 AB leaving B\n"
+                 "327.677 list 3 A\n"
+                 "400\n");
 }
 
-TEST(a_kill_drops_waiting_messages_at_once_and_others_when_they_are_due) {
+TEST(a_kill_drops_waiting_messages_immediately_and_others_when_they_are_due) {
     ring_of(3, QUORUM_ACTIVE);
     show("stop drop");
-    PLAY("0 pause B\n"
-         "1 kill B\n"
-         "1 B drops A's pre-vote #1 from A, reason down\n"
-         "1 B stops\n"
-         "4 kill A\n"
-         "4 A stops\n"
-         "5 A drops C's pre-vote #2 from C, reason down\n"
-         "5\n");
+    EXPECT_TRACE("0 pause B\n"
+                 "1 kill B\n"
+                 "1 B drops A's pre-vote #1 from A, reason down\n"
+                 "1 B stops\n"
+                 "4 kill A\n"
+                 "4 A stops\n"
+                 "5 A drops C's pre-vote #2 from C, reason down\n"
+                 "5\n");
 }
 
 TEST(a_revived_node_keeps_its_vote_joins_later_and_deposes_no_leader) {
     led_by_a(QUORUM_ACTIVE, "start membership role");
-    PLAY("60 kill C\n"
-         "60 list 2 AB\n"
-         "70 revive C\n"
-         "70 C starts in term 1, voted A, until 340.354\n"
-         "70 list 2 AB joining C\n"
-         "499.354 list 3 ABC\n"
-         "2000\n");
+    EXPECT_TRACE("60 kill C\n"
+                 "60 list 2 AB\n"
+                 "70 revive C\n"
+                 "70 C starts in term 1, voted A, until 340.354\n"
+                 "70 list 2 AB joining C\n"
+                 "499.354 list 3 ABC\n"
+                 "2000\n");
     assert_int_equal(agreed(), A);
 }
 
 TEST(a_command_whose_effect_is_already_there_is_recorded_and_does_nothing) {
     led_by_a(QUORUM_MAJORITY, "");
-    PLAY("60 kill C\n"
-         "60 C stops\n"
-         "60 kill C\n"
-         "60 pause B\n"
-         "60 B pauses\n"
-         "60 pause B\n"
-         "60 isolate A\n"
-         "60 isolate A\n"
-         "60 revive A\n"
-         "60 resume A C\n"
-         "60 pause C\n"
-         "60 note nothing\n");
+    EXPECT_TRACE("60 kill C\n"
+                 "60 C stops\n"
+                 "60 kill C\n"
+                 "60 pause B\n"
+                 "60 B pauses\n"
+                 "60 pause B\n"
+                 "60 isolate A\n"
+                 "60 isolate A\n"
+                 "60 revive A\n"
+                 "60 resume A C\n"
+                 "60 pause C\n"
+                 "60 note nothing\n");
 }
 
 TEST(a_paused_node_is_skipped_and_gets_its_messages_in_order_when_it_resumes) {
     led_by_a(QUORUM_ACTIVE, "pause skip");
-    PLAY("60 pause C\n"
-         "60 C pauses\n"
-         "135 B skips C\n"
-         "241 B skips C\n"
-         "250\n");
+    EXPECT_TRACE("60 pause C\n"
+                 "60 C pauses\n"
+                 "135 B skips C\n"
+                 "241 B skips C\n"
+                 "250\n");
     show("resume deliver");
-    PLAY("250 resume C\n"
-         "250 C resumes\n"
-         "250 C gets A's heartbeat #15 from B\n"
-         "250 C gets A's heartbeat #20 from B\n"
-         "250\n");
+    EXPECT_TRACE("250 resume C\n"
+                 "250 C resumes\n"
+                 "250 C gets A's heartbeat #15 from B\n"
+                 "250 C gets A's heartbeat #20 from B\n"
+                 "250\n");
 }
 
 TEST(a_leader_that_resumes_after_its_lease_steps_down_and_writes_nothing) {
     led_by_a(QUORUM_ACTIVE, "role");
-    PLAY("60 pause A\n"
-         "303.354 B is candidate in term 2\n"
-         "330.354 B is leader in term 2\n"
-         "1000\n");
+    EXPECT_TRACE("60 pause A\n"
+                 "303.354 B is candidate in term 2\n"
+                 "330.354 B is leader in term 2\n"
+                 "1000\n");
     show("role leader_write");
-    PLAY("1000 resume A\n"
-         "1000 A is follower in term 1: its lease is over\n"
-         "1000\n");
+    EXPECT_TRACE("1000 resume A\n"
+                 "1000 A is follower in term 1: its lease is over\n"
+                 "1000\n");
 }
 
-TEST(a_leader_that_freezes_between_its_test_and_its_write_bounces_off_the_fence) {
+TEST(a_leader_paused_between_its_lease_check_and_its_write_is_refused_by_the_fence) {
     led_by_a(QUORUM_ACTIVE, "pause leader_write write");
-    PLAY("60 pause A before-write\n"
-         "112 A writes in term 1\n"
-         "112 A pauses\n"
-         "436.354 B writes in term 2\n"
-         "437.354 B passes in term 2\n"
-         "500 resume A\n"
-         "501 A bounces in term 1: the fence is at 2\n"
-         "501\n");
+    EXPECT_TRACE("60 pause A before-write\n"
+                 "112 A writes in term 1\n"
+                 "112 A pauses\n"
+                 "436.354 B writes in term 2\n"
+                 "437.354 B passes in term 2\n"
+                 "500 resume A\n"
+                 "501 A bounces in term 1: the fence is at 2\n"
+                 "501\n");
 }
 
-TEST(a_kill_takes_the_frozen_write_with_it_and_an_early_resume_cancels_the_pause) {
+TEST(a_kill_discards_the_paused_write_and_an_early_resume_cancels_the_pause) {
     led_by_a(QUORUM_ACTIVE, "pause write");
-    PLAY("60 pause A before-write\n"
-         "70 resume A\n"
-         "113 A passes in term 1\n"
-         "150 pause A before-write\n"
-         "218 A pauses\n"
-         "300 kill A\n"
-         "300 revive A\n"
-         "300 resume A\n"
-         "310\n");
+    EXPECT_TRACE("60 pause A before-write\n"
+                 "70 resume A\n"
+                 "113 A passes in term 1\n"
+                 "150 pause A before-write\n"
+                 "218 A pauses\n"
+                 "300 kill A\n"
+                 "300 revive A\n"
+                 "300 resume A\n"
+                 "310\n");
 }
 
 TEST(a_message_on_a_link_that_is_cut_is_dropped_when_it_is_due) {
     ring_of(3, QUORUM_ACTIVE);
-    PLAY("0 A campaigns\n"
-         "0 A sends A's pre-vote #1 to B\n"
-         "0 cut A B\n"
-         "0 heal\n"
-         "1 B drops A's pre-vote #1 from A, reason partition\n"
-         "1\n");
+    EXPECT_TRACE("0 A campaigns\n"
+                 "0 A sends A's pre-vote #1 to B\n"
+                 "0 cut A B\n"
+                 "0 heal\n"
+                 "1 B drops A's pre-vote #1 from A, reason partition\n"
+                 "1\n");
 }
 
 TEST(a_leader_in_the_minority_loses_its_lease_before_the_majority_elects) {
     led_by_a(QUORUM_ACTIVE, "role follow");
-    PLAY("60 partition A | B C\n"
-         "268 A is follower in term 1: its lease is over\n"
-         "303.354 B is candidate in term 2\n"
-         "304.354 C follows B in term 2\n"
-         "330.354 B is leader in term 2\n"
-         "1000 heal\n"
-         "1047.354 A follows B in term 2\n"
-         "2000\n");
+    EXPECT_TRACE("60 partition A | B C\n"
+                 "268 A is follower in term 1: its lease is over\n"
+                 "303.354 B is candidate in term 2\n"
+                 "304.354 C follows B in term 2\n"
+                 "330.354 B is leader in term 2\n"
+                 "1000 heal\n"
+                 "1047.354 A follows B in term 2\n"
+                 "2000\n");
     assert_int_equal(agreed(), B);
 }
 
 TEST(a_lost_message_is_sent_and_dropped_and_a_copy_has_its_own_id) {
     led_by_a(QUORUM_ACTIVE, "send drop");
-    PLAY("60 loss 100\n"
-         "109 A sends A's heartbeat #13 to B\n"
-         "109 A drops A's heartbeat #13 from A, reason loss\n"
-         "110 loss 0\n"
-         "110 duplicate 100\n"
-         "134 A sends A's heartbeat #14 to C\n"
-         "134 A sends A's heartbeat #15 to C, copy 14\n"
-         "134\n");
+    EXPECT_TRACE("60 loss 100\n"
+                 "109 A sends A's heartbeat #13 to B\n"
+                 "109 A drops A's heartbeat #13 from A, reason loss\n"
+                 "110 loss 0\n"
+                 "110 duplicate 100\n"
+                 "134 A sends A's heartbeat #14 to C\n"
+                 "134 A sends A's heartbeat #15 to C, copy 14\n"
+                 "134\n");
 }
 
 TEST(a_slower_clock_restates_vote_and_lease) {
     led_by_a(QUORUM_ACTIVE, ""); /* 208 are left of the lease: they now take 1/0.99 as long */
-    PLAY("60 drift A -1%\n"
-         "60 A votes for A in term 1 until 275.51\n"
-         "60 A leases term 1 by ABC until 270.102, list 1\n");
+    EXPECT_TRACE("60 drift A -1%\n"
+                 "60 A votes for A in term 1 until 275.51\n"
+                 "60 A leases term 1 by ABC until 270.102, list 1\n");
 }
 
-TEST(without_an_active_list_a_dead_node_is_found_by_its_time_out) {
+TEST(without_an_active_list_a_down_node_is_found_by_its_timeout) {
     led_by_a(QUORUM_MAJORITY, "membership skip lease");
-    PLAY("60 kill C\n");
-    active_init(&sim.ring.active, 3, &sim.ring.config.timers, sim.ring.config.broken);
-    PLAY("129 B skips C\n"
-         "130 A leases term 1 by AB until 331\n"
-         "200\n");
+    EXPECT_TRACE("60 kill C\n");
+    membership_init(&sim.network.membership, 3, &sim.network.config.timers,
+                    sim.network.config.broken);
+    EXPECT_TRACE("129 B skips C\n"
+                 "130 A leases term 1 by AB until 331\n"
+                 "200\n");
 }
 
 /* A thread may look late; the events must still show when it was. */
@@ -254,13 +255,13 @@ TEST(a_list_without_events_changes_at_the_time_when_that_was_due) {
     ring_of(5, QUORUM_MAJORITY);
     run_until(MS(60));
     command("kill D E");
-    const int64_t due_us = active_next_us(&sim.ring.active);
-    EXPECT_TEXT(letters(sim.ring.active.members).data, "ABCE");
+    const int64_t due_us = membership_next_change_us(&sim.network.membership);
+    EXPECT_TEXT(letters(sim.network.membership.members).data, "ABCE");
     assert_uint_in_range(due_us, MS(61), MS(1000));
-    sim.ring.now_us = due_us + MS(5);
-    ring_time(&sim.ring, A);
-    EXPECT_TEXT(letters(sim.ring.active.members).data, "ABC");
-    assert_int_equal(sim.ring.active.changed_us, due_us);
+    sim.network.now_us = due_us + MS(5);
+    network_run_timers(&sim.network, A);
+    EXPECT_TEXT(letters(sim.network.membership.members).data, "ABC");
+    assert_int_equal(sim.network.membership.changed_us, due_us);
 }
 
 /* ---- what holds for all messages ---- */
@@ -278,11 +279,11 @@ static void match_drop(const struct event *event) {
     const struct event *send = &sent[event->id];
     assert_true(event->id > 0 && send->id == event->id && send->to == event->to);
     assert_true(send->origin == event->origin && send->message == event->message);
-    drops[event->reason]++;
+    drops[event->drop_reason]++;
 }
 
 /* Also by a node that is alone on its ring and sends nothing. */
-TEST(what_is_dropped_was_sent) {
+TEST(every_dropped_message_was_sent) {
     ring_of(3, QUORUM_ACTIVE);
     on_event = match_drop;
     command("loss 20");
@@ -296,10 +297,10 @@ TEST(what_is_dropped_was_sent) {
 
 static void count_drop(const struct event *event) {
     if (event->kind == EVENT_DROP)
-        drops[event->reason]++;
+        drops[event->drop_reason]++;
 }
 
-TEST(more_than_the_channels_hold_is_dropped_as_full) {
+TEST(messages_beyond_the_channel_capacity_are_dropped_as_full) {
     ring_of(10, QUORUM_ACTIVE);
     on_event = count_drop;
     command("delay 100s");
@@ -338,11 +339,11 @@ TEST(the_events_show_who_leads_and_who_agrees) {
         command(fault);
         for (int ms = 0; ms < 1000; ms++) {
             run_for(MS(1));
-            const struct node_set awake = state_awake(&seen);
-            const uint8_t shown = state_agreed(&seen, awake, sim.ring.now_us);
+            const struct node_set awake = state_running(&seen);
+            const uint8_t shown = state_agreed_leader(&seen, awake, sim.network.now_us);
             assert_int_equal(set_has(awake, shown) ? shown : NODE_NONE, agreed());
             for (uint8_t node = 0; node < 5; node++) {
-                const bool has_lease = state_leads(&seen, node, sim.ring.now_us);
+                const bool has_lease = state_is_leader(&seen, node, sim.network.now_us);
                 assert_int_equal(has_lease && set_has(awake, node), leads(node));
             }
             with_leader += agreed() != NODE_NONE;
@@ -372,8 +373,8 @@ enum { TRACE_BYTES = 400000 };
 
 static void run_every_command(char out[TRACE_BYTES]) {
     header.elect = config_of(5, QUORUM_ACTIVE, (struct timers){ 0 });
-    elect_ring(&header.elect, header.ring, 5);
-    jsonl = text_in(out, TRACE_BYTES);
+    elect_set_ring(&header.elect, header.ring, 5);
+    jsonl = text_init(out, TRACE_BYTES);
     jsonl_write_header(&header, &jsonl);
     text_add(&jsonl, "\n");
     prepare(header.elect, header.seed);
@@ -388,12 +389,12 @@ static void run_every_command(char out[TRACE_BYTES]) {
         run_until(next_time(&rest));
         command(rest);
     }
-    assert_false(jsonl.cut);
+    assert_false(jsonl.truncated);
 }
 
 static char one[TRACE_BYTES], other[TRACE_BYTES];
 
-TEST(the_trace_of_seed_42_is_the_one_that_is_kept) {
+TEST(the_trace_of_seed_42_matches_the_golden_file) {
     const char *path = "tests/data/sim_seed42.jsonl";
     const bool updates = getenv("GOLDEN_UPDATE") != NULL;
     FILE *file = fopen(path, updates ? "w+" : "r");

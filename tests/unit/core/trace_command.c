@@ -22,24 +22,24 @@ TEST(canonical_texts_are_read_and_printed_the_same) {
         "drift A -90%", "drift B 90%", "disk A C slow 250ms", "disk A fails", "disk A B full",
         "unplug A C", "plug B", "disk B works", "disk A C hangs",
         "tell A C {\"type\": \"it\\\"s # me\"}", "note it begins", "note a  b | > \"c\" \\ ä") {
-        STORY(reprint, text_temp("%s => %s", line, line));
+        SCRIPT(reprint, text_temp("%s => %s", line, line));
     }
 }
 
 TEST(other_spellings_become_canonical) {
-    STORY(reprint, "kill C A            => kill A C\n"
-                   "partition B A | D C => partition A B | C D\n"
-                   "delay 1000ms        => delay 1s\n"
-                   "delay 0             => delay 0s\n"
-                   "delay 0.5s A > B    => delay 500ms A > B\n"
-                   "loss 5%             => loss 5\n"
-                   "loss 5.50%          => loss 5.5\n"
-                   "drift A +500        => drift A 0.05%\n"
-                   "disk A slow 0       => disk A works\n"
-                   "cut A  >  B         => cut A > B\n");
+    SCRIPT(reprint, "kill C A            => kill A C\n"
+                    "partition B A | D C => partition A B | C D\n"
+                    "delay 1000ms        => delay 1s\n"
+                    "delay 0             => delay 0s\n"
+                    "delay 0.5s A > B    => delay 500ms A > B\n"
+                    "loss 5%             => loss 5\n"
+                    "loss 5.50%          => loss 5.5\n"
+                    "drift A +500        => drift A 0.05%\n"
+                    "disk A slow 0       => disk A works\n"
+                    "cut A  >  B         => cut A > B\n");
 }
 
-TEST(what_is_no_command_is_refused) {
+TEST(an_invalid_command_is_rejected) {
     char texts[] =
         "; ;kil A;killA;kill;kill D;kill a;kill AB;kill leader;kill A before-write;"
         "pause;pause before-write;pause A before-write B;"
@@ -64,7 +64,7 @@ TEST(what_is_no_command_is_refused) {
     }
 }
 
-TEST(a_note_is_kept_up_to_its_limit_and_refused_beyond) {
+TEST(a_note_is_retained_up_to_its_limit_and_rejected_beyond) {
     struct command command;
     char text[NOTE_BYTES + 16] = "note ";
     memset(text + 5, 'x', NOTE_BYTES - 1);
@@ -88,7 +88,7 @@ static struct cuts cuts;
 /* Shows whom each node reaches, and the generations of the link between A and B. */
 static void cut(const char *line, struct text *out) {
     struct command command;
-    assert_true(command_parse(line, 3, &command) && cuts_command(&cuts, &command));
+    assert_true(command_parse(line, 3, &command) && cuts_apply(&cuts, &command));
     for (uint8_t from = A; from <= C; from++) {
         const struct node_set reached = set_minus(set_all(3), cuts.blocked[from]);
         assert_true(cuts_reach(&cuts, from, from));
@@ -103,26 +103,26 @@ static void cut(const char *line, struct text *out) {
 TEST(commands_cut_links_and_each_new_cut_begins_a_generation) {
     cuts_init(&cuts, 3);
     assert_true(!cuts_any(&cuts) && cuts_are_clean(&cuts));
-    STORY(cut, "cut A > B => A>C B>AC C>AB (1, 0) half-connected\n"
-               "cut A B => A>C B>C C>AB (1, 1) half-connected\n"
-               "cut B C => A>C B>- C>A (1, 1) in groups\n"
-               "heal A B => A>BC B>A C>A (1, 1) half-connected\n"
-               "isolate A => A>- B>- C>- (2, 2) in groups\n"
-               "partition A | B C => A>- B>C C>B (2, 2) in groups\n"
-               "partition A B | C => A>B B>A C>- (2, 2) in groups\n"
-               "cut B > A => A>B B>- C>- (2, 3) half-connected\n"
-               "partition B => A>C B>- C>A (3, 3) in groups\n"
-               "isolate C => A>- B>- C>- (3, 3) in groups\n"
-               "heal => A>BC B>AC C>AB (3, 3)\n");
+    SCRIPT(cut, "cut A > B => A>C B>AC C>AB (1, 0) half-connected\n"
+                "cut A B => A>C B>C C>AB (1, 1) half-connected\n"
+                "cut B C => A>C B>- C>A (1, 1) in groups\n"
+                "heal A B => A>BC B>A C>A (1, 1) half-connected\n"
+                "isolate A => A>- B>- C>- (2, 2) in groups\n"
+                "partition A | B C => A>- B>C C>B (2, 2) in groups\n"
+                "partition A B | C => A>B B>A C>- (2, 2) in groups\n"
+                "cut B > A => A>B B>- C>- (2, 3) half-connected\n"
+                "partition B => A>C B>- C>A (3, 3) in groups\n"
+                "isolate C => A>- B>- C>- (3, 3) in groups\n"
+                "heal => A>BC B>AC C>AB (3, 3)\n");
 }
 
 TEST(an_unplugged_node_and_a_partition_each_last_until_their_own_end) {
     cuts_init(&cuts, 3);
-    STORY(cut, "unplug A => A>- B>C C>B (1, 1) in groups\n"
-               "partition A B | C => A>- B>- C>- (1, 1) in groups\n"
-               "heal A B => A>- B>- C>- (1, 1) in groups\n"
-               "plug A => A>B B>A C>- (1, 1) in groups\n"
-               "unplug A B => A>- B>- C>- (2, 2) in groups\n"
-               "plug A C => A>- B>- C>- (2, 2) in groups\n"
-               "heal => A>BC B>AC C>AB (2, 2)\n");
+    SCRIPT(cut, "unplug A => A>- B>C C>B (1, 1) in groups\n"
+                "partition A B | C => A>- B>- C>- (1, 1) in groups\n"
+                "heal A B => A>- B>- C>- (1, 1) in groups\n"
+                "plug A => A>B B>A C>- (1, 1) in groups\n"
+                "unplug A B => A>- B>- C>- (2, 2) in groups\n"
+                "plug A C => A>- B>- C>- (2, 2) in groups\n"
+                "heal => A>BC B>AC C>AB (2, 2)\n");
 }

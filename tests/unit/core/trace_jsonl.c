@@ -56,14 +56,14 @@ static void read_line(const char *line) {
 
 static const char *written(void) {
     static char line[TRACE_LINE_BYTES];
-    struct text text = text_in(line, sizeof line);
+    struct text text = text_init(line, sizeof line);
     if (record.kind == LINE_HEADER)
         jsonl_write_header(&record.header, &text);
     if (record.kind == LINE_EVENT)
         jsonl_write_event(&record.event, &header, &text);
     if (record.kind == LINE_VERDICT)
         jsonl_write_verdict(&record.verdict, &header, &text);
-    assert_false(text.cut);
+    assert_false(text.truncated);
     return line;
 }
 
@@ -81,19 +81,19 @@ static void event(const char *fields) {
     round_trip(text_temp("{'type':'event','t_us':1500000,'seq':42,'event':%s}", fields));
 }
 
-static const char *words(struct rule_set broken) {
+static const char *description(struct rule_set broken) {
     static char buffer[512];
-    struct text text = text_in(buffer, sizeof buffer);
+    struct text text = text_init(buffer, sizeof buffer);
     event_describe(&record.event, &(struct elect_config){ .broken = broken }, &text);
     return buffer;
 }
 
 static void check(const char *fields, const char *expected) {
     event(fields);
-    EXPECT_TEXT(words((struct rule_set){ 0 }), expected);
+    EXPECT_TEXT(description((struct rule_set){ 0 }), expected);
 }
 
-TEST(events_of_the_election_are_read_written_and_said) {
+TEST(events_of_the_election_are_read_written_and_described) {
     begin();
     check("'start','node':'B','term':3,'voted':'C','vote_until_us':1770000,'revived':true",
           "B is revived, term 3; it had voted for C, and votes for nobody else for 270 ms");
@@ -138,7 +138,7 @@ TEST(events_of_the_election_are_read_written_and_said) {
           "the process did not run for 3600.00 s; that time is left out");
 }
 
-TEST(so_are_the_events_of_programs_and_systems) {
+TEST(events_of_programs_and_systems_are_read_written_and_described) {
     begin();
     header.subject = &subject_system;
     check("'send','node':'A','id':7,'from':'A','to':'C','message':'ask','term':null,'body':'{}'",
@@ -165,15 +165,15 @@ TEST(a_check_that_a_broken_rule_skips_is_not_claimed) {
     check("'role','node':'B','role':'candidate','term':4,'membership_version':2,"
           "'why':'its pre-vote showed that a quorum would vote for it'",
           "B requests votes, term 4: its pre-vote showed that a quorum would vote for it");
-    EXPECT_TEXT(words(rule_break(none, RULE_PRE_VOTE_QUORUM)),
+    EXPECT_TEXT(description(rule_break(none, RULE_PRE_VOTE_QUORUM)),
                 "B requests votes, term 4: its pre-vote returned, and no quorum is required for "
                 "that (--break pre-vote-quorum)");
     record.event.role = ROLE_LEADER;
-    record.event.why = WHY_QUORUM_VOTED;
-    EXPECT_TEXT(words(rule_break(none, RULE_REPLY_QUORUM)),
+    record.event.reason = REASON_QUORUM_VOTED;
+    EXPECT_TEXT(description(rule_break(none, RULE_REPLY_QUORUM)),
                 "B leads, term 4: its heartbeat returned in time, in its term; nobody "
                 "counts its votes (--break reply-quorum)");
-    EXPECT_TEXT(words(rule_break(none, RULE_LEASE_FROM_SEND)),
+    EXPECT_TEXT(description(rule_break(none, RULE_LEASE_FROM_SEND)),
                 "B leads, term 4: its heartbeat returned, with the votes of a quorum in "
                 "its term; the lease counts from its arrival (--break lease-from-send)");
 }
@@ -186,10 +186,11 @@ TEST(the_list_version_is_written_only_with_active) {
 
 TEST(every_reason_is_read_back_as_itself) {
     begin();
-    for (enum reason why = 0; why < WHY_COUNT; why++) {
-        record = (struct trace_line){ LINE_EVENT, .event = { .kind = EVENT_ROLE, .why = why } };
+    for (enum reason reason = 0; reason < REASON_COUNT; reason++) {
+        record =
+            (struct trace_line){ LINE_EVENT, .event = { .kind = EVENT_ROLE, .reason = reason } };
         read_line(written());
-        assert_int_equal(record.event.why, why);
+        assert_int_equal(record.event.reason, reason);
     }
 }
 
@@ -203,7 +204,7 @@ TEST(a_verdict_is_read_and_written) {
     round_trip(VERDICT "{'ask':3,'beat':1}}");
 }
 
-TEST(text_that_is_not_utf8_is_mended) {
+TEST(invalid_utf8_is_replaced) {
     begin();
     static const char *const pairs[][2] = {
         { "\xc3\xa4 \xe2\x82\xac \xf0\x9f\x92\xa1", "\xc3\xa4 \xe2\x82\xac \xf0\x9f\x92\xa1" },
@@ -248,11 +249,11 @@ static void parse_event(const char *fields, struct text *out) {
     const char *prefix = text_temp("event `%.*s`: ", (int)strcspn(fields + 1, "'"), fields + 1);
     if (error.length == 0)
         return;
-    assert_true(text_starts(error.data, prefix));
+    assert_true(text_starts_with(error.data, prefix));
     text_add(out, error.data + strlen(prefix));
 }
 
-TEST(a_line_that_is_not_one_json_object_is_refused_with_the_column) {
+TEST(a_line_that_is_not_one_json_object_is_rejected_with_the_column) {
     FOR_EACH (line, "[1,2]", "null ", "17 ", "{'type' 'event'}", "{'type':'event'} {}",
               "{'type':'ev\xff'}", "{'type':!}") {
         struct text error = text_local(400);
@@ -264,106 +265,106 @@ TEST(a_line_that_is_not_one_json_object_is_refused_with_the_column) {
     EXPECT_TEXT(info.text, "expected one JSON object per line");
 }
 
-TEST(a_line_that_is_cut_anywhere_is_refused) {
+TEST(a_line_that_is_cut_anywhere_is_rejected) {
     const char *line = json(HEADER);
     for (size_t length = 0; length < strlen(line); length++)
         assert_false(read_bytes(line, length));
     EXPECT_TEXT(info.text, "the record ends in the middle; expected one JSON object per line");
 }
 
-TEST(an_unknown_type_or_event_is_refused) {
-    STORY(parse,
-          "{'type':'evnt'} => `type` is `evnt`; expected header, event or verdict\n"
-          "{'typ':'event'} => line: field `type` is missing; expected a string\n"
-          "{'type':'event','t_us':5,'seq':1,'event':'sgin'} "
-          "=> unknown event `sgin` (ringleader list events)\n"
-          "{'type':'event','t_us':5,'seq':1,'event':'delver'} "
-          "=> unknown event `delver`[...]\n"
-          "{'type':'event','t_us':5,'seq':1,'event':'zzzzzz'} => unknown event `zzzzzz`[...]\n"
-          "{'type':'event','t_us':5,'seq':1,'event':7} "
-          "=> event: field `event` is 7; expected a string\n");
+TEST(an_unknown_type_or_event_is_rejected) {
+    SCRIPT(parse,
+           "{'type':'evnt'} => `type` is `evnt`; expected header, event or verdict\n"
+           "{'typ':'event'} => line: field `type` is missing; expected a string\n"
+           "{'type':'event','t_us':5,'seq':1,'event':'sgin'} "
+           "=> unknown event `sgin` (ringleader list events)\n"
+           "{'type':'event','t_us':5,'seq':1,'event':'delver'} "
+           "=> unknown event `delver`[...]\n"
+           "{'type':'event','t_us':5,'seq':1,'event':'zzzzzz'} => unknown event `zzzzzz`[...]\n"
+           "{'type':'event','t_us':5,'seq':1,'event':7} "
+           "=> event: field `event` is 7; expected a string\n");
     assert_int_equal(column, 1);
 }
 
 TEST(a_field_that_is_missing_or_wrong_is_named) {
-    STORY(parse_event, "'stop' => field `node` is missing; expected a node's name\n"
-                       "'stop','node':1 => field `node` is 1; expected a node's name\n"
-                       "'stop','node':'D' => field `node` names `D`; expected a node, A to C\n"
-                       "'stop','node':'AB' => field `node` names `AB`; expected a node, A to C\n"
-                       "'stop','node':'' => field `node` names ``; expected a node, A to C\n"
-                       "'stop','node':null => field `node` is null; expected a node's name\n"
-                       "'follow','node':'A','leader':'B' "
-                       "=> field `term` is missing; expected an integer\n"
-                       "'follow','node':'A','term':'1','leader':'B' "
-                       "=> field `term` is \"1\"; expected an integer\n"
-                       "'follow','node':'A','term':1.5,'leader':'B' "
-                       "=> field `term` is 1.5; expected an integer\n"
-                       "'follow','node':'A','term':-1,'leader':'B' "
-                       "=> field `term` is -1; expected 0 to 4294967295\n"
-                       "'follow','node':'A','term':4294967296,'leader':'B' "
-                       "=> field `term` is 4294967296; expected 0 to 4294967295\n"
-                       "'vote','node':'A','term':1,'leader':null,'vote_until_us':5 "
-                       "=> field `leader` is null; expected a node's name\n"
-                       "'lease','node':'A','term':1,'until_us':9,'votes':'A' "
-                       "=> field `votes` is \"A\"; expected a list\n"
-                       "'lease','node':'A','term':1,'until_us':9,'votes':[1] "
-                       "=> field `votes` must be a list of strings\n"
-                       "'lease','node':'A','term':1,'until_us':9,'votes':['D'] "
-                       "=> field `votes` names `D`; expected a node, A to C\n"
-                       "'lease','node':'A','term':1,'until_us':9223372036854775807,"
-                       "'votes':[] => field `until_us` is 9223372036854775807; "
-                       "expected -2305843009213693951 to 2305843009213693951\n"
-                       "'write','node':'A','term':1,'count':1,'accepted':1,'highest':1 "
-                       "=> field `accepted` is 1; expected true or false\n"
-                       "'role','node':'A','role':'king','term':1,'why':'' "
-                       "=> field `role` is `king`, which is unknown\n"
-                       "'role','node':'A','role':'leader','term':1,'why':'so' "
-                       "=> field `why` is `so`, which is unknown\n"
-                       "'deliver','id':1,'from':'A','to':'B','message':'HELLO','term':1,"
-                       "'origin':'A' => field `message` is `HELLO`, which is unknown\n"
-                       "'drop','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
-                       "'origin':'A','reason':'dog' "
-                       "=> field `reason` is `dog`, which is unknown\n"
-                       "'membership','version':2,'members':['A'],'pending':['B'] "
-                       "=> `pending` has `B`; expected +X or -X\n"
-                       "'membership','version':2,'members':['A'],'pending':['+D'] "
-                       "=> field `pending` names `D`; expected a node, A to C\n"
-                       "'command','text':'explode A' "
-                       "=> field `text` is `explode A`, which is not a statement\n"
-                       "'command','text':'kill D' "
-                       "=> field `text` is `kill D`, which is not a statement\n"
-                       "'violation','property':'Z9','detail':'','expected':true "
-                       "=> field `property` is `Z9`, which is unknown\n"
-                       "'stop','node':'A','node':'B' => field `node` is there twice\n"
-                       "'clock','left_out_us':-1 "
-                       "=> field `left_out_us` is -1; expected 0 to 2305843009213693951\n");
-    STORY(parse, "{'type':'event','t_us':-5,'seq':1,'event':'stop','node':'A'} "
-                 "=> event `stop`: field `t_us` is -5; expected 0 to 2305843009213693951\n"
-                 "{'type':'event','t_us':5,'seq':99999999999999999999,'event':'stop'} "
-                 "=> event `stop`: field `seq` is 99999999999999999999; "
-                 "expected 0 to 9223372036854775807\n"
-                 "{'type':'event','seq':1,'event':'stop','node':'A'} "
-                 "=> event `stop`: field `t_us` is missing; expected an integer\n");
+    SCRIPT(parse_event, "'stop' => field `node` is missing; expected a node's name\n"
+                        "'stop','node':1 => field `node` is 1; expected a node's name\n"
+                        "'stop','node':'D' => field `node` names `D`; expected a node, A to C\n"
+                        "'stop','node':'AB' => field `node` names `AB`; expected a node, A to C\n"
+                        "'stop','node':'' => field `node` names ``; expected a node, A to C\n"
+                        "'stop','node':null => field `node` is null; expected a node's name\n"
+                        "'follow','node':'A','leader':'B' "
+                        "=> field `term` is missing; expected an integer\n"
+                        "'follow','node':'A','term':'1','leader':'B' "
+                        "=> field `term` is \"1\"; expected an integer\n"
+                        "'follow','node':'A','term':1.5,'leader':'B' "
+                        "=> field `term` is 1.5; expected an integer\n"
+                        "'follow','node':'A','term':-1,'leader':'B' "
+                        "=> field `term` is -1; expected 0 to 4294967295\n"
+                        "'follow','node':'A','term':4294967296,'leader':'B' "
+                        "=> field `term` is 4294967296; expected 0 to 4294967295\n"
+                        "'vote','node':'A','term':1,'leader':null,'vote_until_us':5 "
+                        "=> field `leader` is null; expected a node's name\n"
+                        "'lease','node':'A','term':1,'until_us':9,'votes':'A' "
+                        "=> field `votes` is \"A\"; expected a list\n"
+                        "'lease','node':'A','term':1,'until_us':9,'votes':[1] "
+                        "=> field `votes` must be a list of strings\n"
+                        "'lease','node':'A','term':1,'until_us':9,'votes':['D'] "
+                        "=> field `votes` names `D`; expected a node, A to C\n"
+                        "'lease','node':'A','term':1,'until_us':9223372036854775807,"
+                        "'votes':[] => field `until_us` is 9223372036854775807; "
+                        "expected -2305843009213693951 to 2305843009213693951\n"
+                        "'write','node':'A','term':1,'count':1,'accepted':1,'highest':1 "
+                        "=> field `accepted` is 1; expected true or false\n"
+                        "'role','node':'A','role':'king','term':1,'why':'' "
+                        "=> field `role` is `king`, which is unknown\n"
+                        "'role','node':'A','role':'leader','term':1,'why':'so' "
+                        "=> field `why` is `so`, which is unknown\n"
+                        "'deliver','id':1,'from':'A','to':'B','message':'HELLO','term':1,"
+                        "'origin':'A' => field `message` is `HELLO`, which is unknown\n"
+                        "'drop','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
+                        "'origin':'A','reason':'dog' "
+                        "=> field `reason` is `dog`, which is unknown\n"
+                        "'membership','version':2,'members':['A'],'pending':['B'] "
+                        "=> `pending` has `B`; expected +X or -X\n"
+                        "'membership','version':2,'members':['A'],'pending':['+D'] "
+                        "=> field `pending` names `D`; expected a node, A to C\n"
+                        "'command','text':'explode A' "
+                        "=> field `text` is `explode A`, which is not a statement\n"
+                        "'command','text':'kill D' "
+                        "=> field `text` is `kill D`, which is not a statement\n"
+                        "'violation','property':'Z9','detail':'','expected':true "
+                        "=> field `property` is `Z9`, which is unknown\n"
+                        "'stop','node':'A','node':'B' => field `node` is there twice\n"
+                        "'clock','left_out_us':-1 "
+                        "=> field `left_out_us` is -1; expected 0 to 2305843009213693951\n");
+    SCRIPT(parse, "{'type':'event','t_us':-5,'seq':1,'event':'stop','node':'A'} "
+                  "=> event `stop`: field `t_us` is -5; expected 0 to 2305843009213693951\n"
+                  "{'type':'event','t_us':5,'seq':99999999999999999999,'event':'stop'} "
+                  "=> event `stop`: field `seq` is 99999999999999999999; "
+                  "expected 0 to 9223372036854775807\n"
+                  "{'type':'event','seq':1,'event':'stop','node':'A'} "
+                  "=> event `stop`: field `t_us` is missing; expected an integer\n");
 }
 
-TEST(text_that_is_too_long_is_refused) {
+TEST(text_that_is_too_long_is_rejected) {
     char text[EVENT_TEXT_BYTES + 1] = "";
     memset(text, 'x', EVENT_TEXT_BYTES);
-    STORY(parse_event, text_temp("'expect','text':'%s','line':1,'met':true", text + 1));
-    STORY(parse_event,
-          text_temp(
-              "'expect','text':'%s','line':1,'met':true => field `text` is longer than 239 bytes",
-              text));
+    SCRIPT(parse_event, text_temp("'expect','text':'%s','line':1,'met':true", text + 1));
+    SCRIPT(parse_event,
+           text_temp(
+               "'expect','text':'%s','line':1,'met':true => field `text` is longer than 239 bytes",
+               text));
 }
 
 TEST(unknown_fields_are_ignored_and_those_that_are_optional_may_be_missing) {
-    STORY(parse_event, "'pre_vote','node':'A','term':0\n"
-                       "'send','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
-                       "'origin':'A', 'votes':[],'need':0,'sent_us':0,'hop':1\n"
-                       "'deliver','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
-                       "'origin':'A'\n"
-                       "'lease','node':'A','term':1,'until_us':9,'votes':['A']\n"
-                       "'stop','node':'B','mood':'bad','x':[{}]\n");
+    SCRIPT(parse_event, "'pre_vote','node':'A','term':0\n"
+                        "'send','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
+                        "'origin':'A', 'votes':[],'need':0,'sent_us':0,'hop':1\n"
+                        "'deliver','id':1,'from':'A','to':'B','message':'heartbeat','term':1,"
+                        "'origin':'A'\n"
+                        "'lease','node':'A','term':1,'until_us':9,'votes':['A']\n"
+                        "'stop','node':'B','mood':'bad','x':[{}]\n");
     assert_true(record.event.kind == EVENT_STOP && record.event.node == B);
 }
 
@@ -386,47 +387,48 @@ static void parse_header(const char *fields, struct text *out) {
 }
 
 TEST(a_header_is_read) {
-    STORY(parse_header, "'ring':['B','A','C']");
+    SCRIPT(parse_header, "'ring':['B','A','C']");
     assert_true(record.kind == LINE_HEADER && record.header.seed == 42 &&
                 record.header.ring[0] == B);
     assert_true(record.header.elect.nodes == 3 && record.header.elect.policy == QUORUM_MAJORITY);
     assert_int_equal(record.header.elect.timers.ring_us, 28000);
 }
 
-TEST(a_bad_header_is_refused) {
-    STORY(parse_header, "'v':3 => header: schema version 3; this program reads version 2\n"
-                        "'quorum':'most' => header: field `quorum` is `most`, which is unknown\n"
-                        "'engine':'steam' "
-                        "=> header: field `engine` is `steam`, which is unknown\n"
-                        "'broken':['luck'] => header: `broken` names the unknown rule `luck`\n"
-                        "'nodes':['A'],'ring':['A'] "
-                        "=> header: `nodes` must name 2 to 10 nodes from A on\n"
-                        "'nodes':['A','C'],'ring':['A','C'] "
-                        "=> header: `nodes` must name 2 to 10 nodes from A on\n"
-                        "'ring':['A','B','A'] => header: `ring` must name each node once\n"
-                        "'ring':['A','B'] => header: `ring` must name each node once\n"
-                        "'nodes':['A','B'],'ring':['A','C'] "
-                        "=> header: field `ring` names `C`; expected a node, A to B\n"
-                        "'seed':42 => header: field `seed` is 42; expected a string\n"
-                        "'seed':'x' => header: field `seed` is `x`; expected a number in a "
-                        "string\n"
-                        "'drift_ppm':500001 "
-                        "=> header: field `drift_ppm` is 500001; expected 0 to 500000\n"
-                        "'timers_us':{'hop':1000} "
-                        "=> header: timers_us: field `hop_timeout` is missing; "
-                        "expected an integer\n"
-                        "'timers_us':{'hop':0} "
-                        "=> header: timers_us: field `hop` is 0; expected 1 to 1000000000000000\n");
-    STORY(parse, "{'type':'header'} => header: field `v` is missing; expected an integer\n");
+TEST(a_bad_header_is_rejected) {
+    SCRIPT(parse_header,
+           "'v':3 => header: schema version 3; this program reads version 2\n"
+           "'quorum':'most' => header: field `quorum` is `most`, which is unknown\n"
+           "'engine':'steam' "
+           "=> header: field `engine` is `steam`, which is unknown\n"
+           "'broken':['luck'] => header: `broken` names the unknown rule `luck`\n"
+           "'nodes':['A'],'ring':['A'] "
+           "=> header: `nodes` must name 2 to 10 nodes from A on\n"
+           "'nodes':['A','C'],'ring':['A','C'] "
+           "=> header: `nodes` must name 2 to 10 nodes from A on\n"
+           "'ring':['A','B','A'] => header: `ring` must name each node once\n"
+           "'ring':['A','B'] => header: `ring` must name each node once\n"
+           "'nodes':['A','B'],'ring':['A','C'] "
+           "=> header: field `ring` names `C`; expected a node, A to B\n"
+           "'seed':42 => header: field `seed` is 42; expected a string\n"
+           "'seed':'x' => header: field `seed` is `x`; expected a number in a "
+           "string\n"
+           "'drift_ppm':500001 "
+           "=> header: field `drift_ppm` is 500001; expected 0 to 500000\n"
+           "'timers_us':{'hop':1000} "
+           "=> header: timers_us: field `hop_timeout` is missing; "
+           "expected an integer\n"
+           "'timers_us':{'hop':0} "
+           "=> header: timers_us: field `hop` is 0; expected 1 to 1000000000000000\n");
+    SCRIPT(parse, "{'type':'header'} => header: field `v` is missing; expected an integer\n");
 }
 
-TEST(a_bad_verdict_is_refused) {
-    STORY(parse, "{'type':'verdict','exit':256} "
-                 "=> verdict: field `exit` is 256; expected 0 to 255\n"
-                 "{'type':'verdict','exit':0,'events':1,'violations':0,'elections':1, "
-                 "'expectations':{'met':1}} => verdict: expectations: field `failed` is missing; "
-                 "expected an integer\n"
-                 "{'type':'verdict','exit':0,'events':1,'violations':0,'elections':1, "
-                 "'expectations':{'met':1,'failed':0},'messages':[]} "
-                 "=> verdict: field `messages` is []; expected an object\n");
+TEST(a_bad_verdict_is_rejected) {
+    SCRIPT(parse, "{'type':'verdict','exit':256} "
+                  "=> verdict: field `exit` is 256; expected 0 to 255\n"
+                  "{'type':'verdict','exit':0,'events':1,'violations':0,'elections':1, "
+                  "'expectations':{'met':1}} => verdict: expectations: field `failed` is missing; "
+                  "expected an integer\n"
+                  "{'type':'verdict','exit':0,'events':1,'violations':0,'elections':1, "
+                  "'expectations':{'met':1,'failed':0},'messages':[]} "
+                  "=> verdict: field `messages` is []; expected an object\n");
 }

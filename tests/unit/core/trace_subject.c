@@ -38,14 +38,14 @@ TEST(a_subject_can_be_simulated_unless_it_runs_in_real_time) {
         assert_int_equal((*each)->session->simulate == NULL, (*each)->runs_in_real_time);
 }
 
-TEST(two_leaders_at_once_are_judged_in_every_subject) {
+TEST(concurrent_leaders_are_checked_in_every_subject) {
     for (const struct subject *const *each = subjects_all(); *each != NULL; each++)
-        assert_true(property_applies(PROPERTY_S2, *each, QUORUM_NONE));
+        assert_true(property_applies(PROPERTY_SINGLE_LEADER, *each, QUORUM_NONE));
 }
 
-static const char *judged_in(const struct subject *subject, enum quorum_policy policy) {
+static const char *checked_in(const struct subject *subject, enum quorum_policy policy) {
     static char names[100];
-    struct text out = text_in(names, sizeof names);
+    struct text out = text_init(names, sizeof names);
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
         if (property_applies(i, subject, policy))
             text_addf(&out, "%s%s", out.length > 0 ? " " : "", property_code(i));
@@ -54,9 +54,9 @@ static const char *judged_in(const struct subject *subject, enum quorum_policy p
 }
 
 TEST(only_a_known_quorum_decides_which_properties_apply) {
-    assert_string_equal(judged_in(&subject_builtin, QUORUM_MAJORITY),
+    assert_string_equal(checked_in(&subject_builtin, QUORUM_MAJORITY),
                         "S1 S2 S3 S4 S5 S6 S7 S8 L1 L2 L3");
-    assert_string_equal(judged_in(&subject_builtin, QUORUM_NONE), "S1 S2 S3 S6 S7 S8");
-    assert_string_equal(judged_in(&subject_program, QUORUM_NONE), "S1 S2 S3 S6 S7 L1 L3 N1");
-    assert_string_equal(judged_in(&subject_system, QUORUM_NONE), "S1 S2 S3 S7 L1 L3 N1 W1");
+    assert_string_equal(checked_in(&subject_builtin, QUORUM_NONE), "S1 S2 S3 S6 S7 S8");
+    assert_string_equal(checked_in(&subject_program, QUORUM_NONE), "S1 S2 S3 S6 S7 L1 L3 N1");
+    assert_string_equal(checked_in(&subject_system, QUORUM_NONE), "S1 S2 S3 S7 L1 L3 N1 W1");
 }

@@ -8,25 +8,25 @@
 
 #include "unit/tui_fixture.h"
 
-static const struct fault_form faults[] = {
+static const struct fault_template faults[] = {
     { "deaf", "loss 99 all > {target}", "loss 0", .family = FAMILY_PARTITION,
-      .traits = TRAIT_NOT_ALL, .meaning = "it hears next to nothing",
+      .traits = TRAIT_NOT_ALL, .description = "it hears next to nothing",
       .survey = &(const struct fault_survey){ .target = "next" } },
     { 0 },
 };
 
-static bool is_drawn(const struct subject *subject, const struct fault_form *form) {
-    const struct draw_menu menu =
-        draw_menu_of(&(struct trace_header){ .subject = subject, .elect.nodes = 3 });
+static bool is_drawn(const struct subject *subject, const struct fault_template *fault) {
+    const struct schedule_generator menu =
+        schedule_generator_for(&(struct trace_header){ .subject = subject, .elect.nodes = 3 });
     for (uint64_t seed = 0; seed < 500; seed++) {
-        if (schedule_draw(&menu, seed).fault[0].form == form)
+        if (schedule_generate(&menu, seed).fault[0].definition == fault)
             return true;
     }
 
     return false;
 }
 
-TEST(the_survey_plays_the_very_row_that_the_search_draws) {
+TEST(the_survey_and_the_random_search_use_the_same_row) {
     const struct trace_header header = { .subject = &subject_system };
     assert_true(is_drawn(&subject_system, survey_fault_find("reset", &header)));
 }
@@ -37,13 +37,13 @@ TEST(a_row_of_a_subject_is_drawn_surveyed_and_offered) {
     static const struct subject *const subjects[] = { &toy, NULL };
     toy = subject_builtin;
     toy.scenario = &scenario;
-    subjects_use(subjects);
+    subjects_register(subjects);
 
     assert_true(is_drawn(&toy, faults));
     assert_false(is_drawn(&subject_builtin, faults));
 
     struct text statements = text_local(SURVEY_STATEMENTS_BYTES);
-    survey_fault_add_beginning(faults, (struct form_words){ 0 }, &statements);
+    survey_fault_format_injection(faults, (struct fault_params){ 0 }, &statements);
     assert_string_equal(statements.data, "loss 99 all > next");
 
     open_with_leader("");

@@ -16,7 +16,8 @@ static int count_clusters(uint8_t nodes, double cores, int64_t memory_mib, int64
                                      .free_memory_bytes = memory_mib * MIB_BYTES,
                                      .free_disk_bytes = disk_mib * MIB_BYTES };
     int count = 0;
-    for (struct resources total = header_cost(&header); machine_fits(&machine, total); count++)
+    for (struct resources total = header_cost(&header); machine_has_capacity(&machine, total);
+         count++)
         resources_add(&total, header_cost(&header), 1);
     return count;
 }

@@ -45,15 +45,15 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     return EXPANDED;
 }
 
-static const struct model model = { .starts = STATES,
+static const struct model model = { .initial_state_count = STATES,
                                     .successors_max = STATES + 1,
                                     .bytes_max = sizeof(uint32_t),
-                                    .keep_edges = true,
-                                    .start = start,
+                                    .records_edges = true,
+                                    .initial_state = start,
                                     .expand = expand };
 static const struct search_limits ample = { .jobs = 1,
                                             .states_max = 1 << 20,
-                                            .memory_max = 1 << 26 };
+                                            .memory_max_bytes = 1 << 26 };
 
 static uint32_t state_at(const struct search_path *path, uint32_t step) {
     uint32_t state = step == 0 ? path->start : 0;
@@ -62,7 +62,7 @@ static uint32_t state_at(const struct search_path *path, uint32_t step) {
     return state;
 }
 
-static void make_up(struct rng *chance) {
+static void generate_graph(struct rng *chance) {
     graph.bound_ticks = (uint8_t)rng_below(chance, 12);
     for (int a = 0; a < STATES; a++) {
         graph.leaderless[a] = rng_below(chance, 4) == 0;
@@ -76,24 +76,26 @@ static void make_up(struct rng *chance) {
 /* Sets the kind of livelock, and what the statistics say without a cycle. */
 static struct explore_liveness by_definition(struct livelock *out) {
     struct explore_liveness stats = { 0 };
-    int far[STATES][STATES]; /* Floyd and Warshall */
+    int longest[STATES][STATES]; /* Floyd and Warshall */
     bool unstable[STATES];
-    memcpy(far, graph.ticks, sizeof far);
+    memcpy(longest, graph.ticks, sizeof longest);
     for (int i = 0; i < STATES * STATES * STATES; i++) {
         const int via = i / STATES / STATES, a = i / STATES % STATES, b = i % STATES;
-        if (far[a][via] >= 0 && far[via][b] >= 0 && far[a][via] + far[via][b] > far[a][b])
-            far[a][b] = far[a][via] + far[via][b];
+        if (longest[a][via] >= 0 && longest[via][b] >= 0 &&
+            longest[a][via] + longest[via][b] > longest[a][b])
+            longest[a][b] = longest[a][via] + longest[via][b];
     }
     memcpy(unstable, graph.leaderless, sizeof unstable);
     for (int i = 0; i < STATES * STATES; i++)
-        unstable[i / STATES] |= far[i / STATES][i % STATES] >= 0 && graph.leaderless[i % STATES];
+        unstable[i / STATES] |=
+            longest[i / STATES][i % STATES] >= 0 && graph.leaderless[i % STATES];
     for (int a = 0; a < STATES; a++) {
         bool leaves = graph.leaves[a];
         for (int b = 0; b < STATES; b++)
-            leaves |= far[a][b] >= 0 && graph.leaves[b];
-        stats.unsure += unstable[a] && leaves;
+            leaves |= longest[a][b] >= 0 && graph.leaves[b];
+        stats.undecided_states += unstable[a] && leaves;
         for (int i = 0; i < STATES * STATES && !leaves; i++) {
-            const int last = i / STATES, before = last == a ? 0 : far[a][last];
+            const int last = i / STATES, before = last == a ? 0 : longest[a][last];
             if (unstable[last] && before >= 0 &&
                 before + graph.ticks[last][i % STATES] > stats.ticks_max)
                 stats.ticks_max = before + graph.ticks[last][i % STATES];
@@ -101,13 +103,13 @@ static struct explore_liveness by_definition(struct livelock *out) {
     }
     out->kind = stats.ticks_max > graph.bound_ticks ? LIVELOCK_SLOW : LIVELOCK_NONE;
     for (int a = 0; a < STATES; a++) {
-        if (far[a][a] >= 0 && unstable[a] && out->kind != LIVELOCK_LEADERLESS)
+        if (longest[a][a] >= 0 && unstable[a] && out->kind != LIVELOCK_LEADERLESS)
             out->kind = graph.leaderless[a] ? LIVELOCK_LEADERLESS : LIVELOCK_UNSTABLE;
     }
     return stats;
 }
 
-TEST(random_graphs_are_judged_as_the_definitions_describe) {
+TEST(random_graphs_get_the_result_of_the_definitions) {
     int kinds[LIVELOCK_UNSTABLE + 1] = { 0 };
     struct rng chance;
     rng_init(&chance, 1);
@@ -115,14 +117,14 @@ TEST(random_graphs_are_judged_as_the_definitions_describe) {
         struct search_stats stats;
         struct explore_liveness found = { 0 };
         struct livelock livelock, expected;
-        make_up(&chance);
+        generate_graph(&chance);
         const struct explore_liveness due = by_definition(&expected);
         struct search *search = search_run(&model, &ample, &stats);
         search_liveness(search, false, &found, &livelock);
         search_close(search);
         assert_int_equal(livelock.kind, expected.kind);
-        assert_int_equal(found.unsure, due.unsure);
-        if (livelock.loop < 0)
+        assert_int_equal(found.undecided_states, due.undecided_states);
+        if (livelock.loop_start < 0)
             assert_int_equal(found.ticks_max, due.ticks_max);
 
         const struct search_path *path = &livelock.path;
@@ -132,29 +134,30 @@ TEST(random_graphs_are_judged_as_the_definitions_describe) {
         assert_true(ticks >= 0); /* each step is a move */
         if (livelock.kind == LIVELOCK_SLOW)
             assert_int_equal(ticks, due.ticks_max);
-        if (livelock.loop >= 0) {
-            assert_true((uint32_t)livelock.loop < path->length);
-            assert_int_equal(state_at(path, (uint32_t)livelock.loop), state_at(path, path->length));
+        if (livelock.loop_start >= 0) {
+            assert_true((uint32_t)livelock.loop_start < path->length);
+            assert_int_equal(state_at(path, (uint32_t)livelock.loop_start),
+                             state_at(path, path->length));
         }
         free(path->fingerprint);
         kinds[livelock.kind]++;
     }
     for (int i = 0; i <= LIVELOCK_UNSTABLE; i++)
-        assert_true(kinds[i] > 0 || i == LIVELOCK_RACE);
+        assert_true(kinds[i] > 0 || i == LIVELOCK_UNBOUNDED_TERMS);
 }
 
-static uint64_t judged;
+static uint64_t checked;
 
 static void note_progress(const struct search_stats *stats) {
-    judged = stats->judged;
+    checked = stats->liveness_checked;
 }
 
-static bool once_it_judges(void) {
-    return judged > 0;
+static bool once_checking_starts(void) {
+    return checked > 0;
 }
 
 /* Returns the limit that it met. */
-static enum search_limit judge_the_long_cycle(const struct search_limits *limits) {
+static enum search_limit check_the_long_cycle(const struct search_limits *limits) {
     struct model cycle = model;
     struct search_stats stats;
     struct explore_liveness found = { 0 };
@@ -164,21 +167,21 @@ static enum search_limit judge_the_long_cycle(const struct search_limits *limits
     assert_int_equal(stats.limit, LIMIT_NONE);
     search_liveness(search, false, &found, &livelock);
     stats = search->stats;
-    assert_true(stats.bytes <= limits->memory_max);
-    assert_int_equal(found.judged, stats.limit == LIMIT_NONE);
-    assert_int_equal(livelock.path.length, found.judged ? CHAIN : 0);
+    assert_true(stats.bytes <= limits->memory_max_bytes);
+    assert_int_equal(found.is_checked, stats.limit == LIMIT_NONE);
+    assert_int_equal(livelock.path.length, found.is_checked ? CHAIN : 0);
     free(livelock.path.fingerprint);
     search_close(search);
     return stats.limit;
 }
 
-TEST(limits_hold_while_liveness_is_judged) {
+TEST(limits_hold_while_liveness_is_checked) {
     struct search_limits limits = ample;
-    assert_int_equal(judge_the_long_cycle(&limits), LIMIT_NONE);
-    limits.memory_max = 18 << 20; /* for the states, but not for the stack */
-    assert_int_equal(judge_the_long_cycle(&limits), LIMIT_MEMORY);
+    assert_int_equal(check_the_long_cycle(&limits), LIMIT_NONE);
+    limits.memory_max_bytes = 18 << 20; /* for the states, but not for the stack */
+    assert_int_equal(check_the_long_cycle(&limits), LIMIT_MEMORY);
     limits = ample;
     limits.progress = note_progress;
-    limits.interrupted = once_it_judges;
-    assert_int_equal(judge_the_long_cycle(&limits), LIMIT_INTERRUPT);
+    limits.interrupted = once_checking_starts;
+    assert_int_equal(check_the_long_cycle(&limits), LIMIT_INTERRUPT);
 }

@@ -34,10 +34,10 @@ enum { WALKS = 40, STEPS = 300, MESSAGES_MAX = 10000 };
 
 static struct explore_state explored;
 static struct move_log move_log;
-static struct ring ring;
+static struct network network;
 static struct frame frames[MESSAGES_MAX]; /* by id */
 
-static bool carry(struct ring *self, const struct frame *frame) {
+static bool transmit(struct network *self, const struct frame *frame) {
     (void)self;
     assert_true(frame->id < MESSAGES_MAX);
     frames[frame->id] = *frame;
@@ -46,13 +46,13 @@ static bool carry(struct ring *self, const struct frame *frame) {
 
 static void command_node(enum command_kind kind, uint8_t node) {
     const struct command command = {
-        .kind = kind, .who = set_of(node), .from = NODE_NONE, .to = NODE_NONE
+        .kind = kind, .nodes = set_of(node), .from = NODE_NONE, .to = NODE_NONE
     };
-    ring_command(&ring, &command);
+    network_command(&network, &command);
     if (kind == COMMAND_KILL)
-        ring_kill(&ring, node);
+        network_kill(&network, node);
     if (kind == COMMAND_REVIVE)
-        ring_start(&ring, node);
+        network_start(&network, node);
 }
 
 static void mirror_fault(struct move move, uint8_t nodes) {
@@ -89,36 +89,36 @@ static void mirror_fault(struct move move, uint8_t nodes) {
     default:
         break;
     }
-    ring_command(&ring, &command);
+    network_command(&network, &command);
 }
 
 static void duplicate(uint64_t id) {
     struct frame copy = frames[id];
-    copy.id = ++ring.last_id;
-    (void)carry(&ring, &copy);
+    copy.id = ++network.last_id;
+    (void)transmit(&network, &copy);
 }
 
 /* Before the state makes the move: then its message ids are still to be had. */
 static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
     switch (move.kind) {
     case MOVE_DELIVER:
-        ring_receive(&ring, &frames[explored.flight[move.a].id]);
+        network_receive(&network, &frames[explored.flight[move.a].id]);
         return;
-    case MOVE_DOUBLE:
+    case MOVE_DUPLICATE:
         duplicate(explored.flight[move.a].id);
         return;
     case MOVE_LOSE:
-    case MOVE_HOLD:
+    case MOVE_DELAY:
         return; /* it is delivered later, or never */
     case MOVE_TIMER:
-        ring_time(&ring, move.a);
+        network_run_timers(&network, move.a);
         return;
-    case MOVE_LIST:
-        ring_update_membership(&ring);
+    case MOVE_UPDATE_MEMBERS:
+        network_update_membership(&network);
         return;
     case MOVE_TICK:
     case MOVE_TICK_LATE:
-        ring.now_us += move.a * tick_us;
+        network.now_us += move.a * tick_us;
         return;
     default:
         mirror_fault(move, nodes);
@@ -127,50 +127,50 @@ static void mirror(struct move move, uint8_t nodes, int64_t tick_us) {
 }
 
 static void assert_same_waiting(const struct elect *a, const struct elect *b) {
-    assert_int_equal(a->waiting_count, b->waiting_count);
-    for (int i = 0; i < a->waiting_count; i++) {
-        const struct waiting *x = &a->waiting[i], *y = &b->waiting[i];
+    assert_int_equal(a->pending_hop_count, b->pending_hop_count);
+    for (int i = 0; i < a->pending_hop_count; i++) {
+        const struct pending_hop *x = &a->pending_hops[i], *y = &b->pending_hops[i];
         assert_int_equal(x->to, y->to);
         assert_int_equal(x->deadline_us, y->deadline_us);
         assert_int_equal(x->message.kind, y->message.kind);
         assert_int_equal(x->message.origin, y->message.origin);
         assert_int_equal(x->message.votes.bits, y->message.votes.bits);
         assert_int_equal(x->message.term, y->message.term);
-        assert_int_equal(x->message.need, y->message.need);
+        assert_int_equal(x->message.needed_term, y->message.needed_term);
         assert_int_equal(x->message.sent_us, y->message.sent_us);
     }
 }
 
 static void assert_same_node(uint8_t node) {
-    const struct elect *a = &explored.node[node].elect, *b = &ring.node[node].elect;
-    const bool up = explored.node[node].life != LIFE_DOWN;
-    assert_int_equal(up, ring.node[node].alive);
-    assert_int_equal(a->hard_state.term, ring.node[node].hard_state.term);
-    assert_int_equal(a->hard_state.voted, ring.node[node].hard_state.voted);
+    const struct elect *a = &explored.node[node].elect, *b = &network.node[node].elect;
+    const bool up = explored.node[node].status != EXPLORE_NODE_DOWN;
+    assert_int_equal(up, network.node[node].alive);
+    assert_int_equal(a->hard_state.term, network.node[node].hard_state.term);
+    assert_int_equal(a->hard_state.voted_for, network.node[node].hard_state.voted_for);
     if (!up)
         return;
-    assert_int_equal(explored.node[node].life == LIFE_PAUSED, ring.node[node].paused);
+    assert_int_equal(explored.node[node].status == EXPLORE_NODE_PAUSED, network.node[node].paused);
     assert_int_equal(a->role, b->role);
-    assert_int_equal(a->follows, b->follows);
+    assert_int_equal(a->is_following, b->is_following);
     assert_int_equal(a->resigned, b->resigned);
     assert_int_equal(a->vote_until_us, b->vote_until_us);
-    assert_int_equal(a->lease_us, b->lease_us);
+    assert_int_equal(a->lease_until_us, b->lease_until_us);
     assert_int_equal(a->lease_term, b->lease_term);
-    assert_int_equal(a->pre_vote_us, b->pre_vote_us);
+    assert_int_equal(a->last_pre_vote_us, b->last_pre_vote_us);
     assert_int_equal(a->candidate_since_us, b->candidate_since_us);
-    assert_int_equal(a->heartbeat_us, b->heartbeat_us);
+    assert_int_equal(a->next_heartbeat_us, b->next_heartbeat_us);
     assert_same_waiting(a, b);
 }
 
 static void assert_same_ring(const struct explore_config *config) {
-    assert_int_equal(explored.now_us, ring.now_us);
+    assert_int_equal(explored.now_us, network.now_us);
     for (uint8_t i = 0; i < config->elect.nodes; i++)
         assert_same_node(i);
     if (config->elect.policy != QUORUM_ACTIVE)
         return;
-    assert_int_equal(explored.active.members.bits, ring.active.members.bits);
-    assert_int_equal(explored.active.version, ring.active.version);
-    assert_int_equal(explored.active.pending_count, ring.active.pending_count);
+    assert_int_equal(explored.active.members.bits, network.membership.members.bits);
+    assert_int_equal(explored.active.version, network.membership.version);
+    assert_int_equal(explored.active.pending_count, network.membership.pending_count);
 }
 
 static void walk_both(struct setup setup, uint64_t seed) {
@@ -179,21 +179,22 @@ static void walk_both(struct setup setup, uint64_t seed) {
     struct move moves[MOVES_MAX];
     config.channel = CHANNEL_MAX; /* the ring itself has no bound */
     rng_init(&rng, seed);
-    explore_start(&explored, &config, 0, &move_log);
+    explore_initial_state(&explored, &config, 0, &move_log);
     reduce_normalize(&explored);
-    ring_init(&ring, &config.elect);
-    ring.transport = carry;
+    network_init(&network, &config.elect);
+    network.transport = transmit;
     /* the clocks of a ring differ on purpose; a state's start together */
     for (uint8_t i = 0; i < setup.nodes; i++)
-        ring.node[i].clock = (struct node_clock){ .local_us = 0 };
+        network.node[i].clock = (struct node_clock){ .local_us = 0 };
     for (uint8_t i = 0; i < setup.nodes; i++)
-        ring_start(&ring, i);
+        network_start(&network, i);
     assert_same_ring(&config);
     for (int i = 0; i < STEPS && !explored.overflow; i++) {
-        const struct move move = pick_move(&rng, moves, explore_moves(&explored, moves));
+        const struct move move = pick_move(&rng, moves, explore_enabled_moves(&explored, moves));
         /* a state keeps the list only where it counts */
         if (setup.policy != QUORUM_ACTIVE) {
-            active_init(&ring.active, setup.nodes, &config.elect.timers, config.elect.broken);
+            membership_init(&network.membership, setup.nodes, &config.elect.timers,
+                            config.elect.broken);
         }
         mirror(move, setup.nodes, config.tick_us);
         explore_apply(&explored, move, &move_log);
@@ -203,7 +204,7 @@ static void walk_both(struct setup setup, uint64_t seed) {
     }
 }
 
-TEST(the_model_and_the_ring_stay_equal) {
+TEST(the_model_and_the_network_stay_equal) {
     static const struct setup setups[] = {
         RING(2, MAJORITY,
              "3 kills, 2 pauses, 2 losses, 2 duplicates, 2 late, 2 partitions, 2 cuts, 2 resigns"),
@@ -229,23 +230,23 @@ TEST(a_token_that_was_never_received_is_forged) {
     const struct message token = {
         .kind = MESSAGE_HEARTBEAT, .from = 0, .origin = 0, .term = 3, .sent_us = 24
     };
-    struct effects effects = { .count = 1, .v = { { .kind = EFFECT_SEND, .to = 2 } } };
-    struct message *sent = &effects.v[0].message;
-    const struct waiting waited = { .message = token, .to = 2 };
+    struct effects effects = { .count = 1, .items = { { .kind = EFFECT_SEND, .to = 2 } } };
+    struct message *sent = &effects.items[0].message;
+    const struct pending_hop waited = { .message = token, .to = 2 };
     *sent = token;
     sent->from = 1;
     sent->votes = set_of(1);
-    assert_false(explore_forges(&effects, 1, &token, NULL, 0));
-    assert_false(explore_forges(&effects, 1, NULL, &waited, 1));
-    assert_false(explore_forges(&effects, 0, NULL, NULL, 0)); /* its own */
-    assert_true(explore_forges(&effects, 1, NULL, NULL, 0));
+    assert_false(explore_forges_heartbeat(&effects, 1, &token, NULL, 0));
+    assert_false(explore_forges_heartbeat(&effects, 1, NULL, &waited, 1));
+    assert_false(explore_forges_heartbeat(&effects, 0, NULL, NULL, 0)); /* its own */
+    assert_true(explore_forges_heartbeat(&effects, 1, NULL, NULL, 0));
     sent->term = 4;
-    assert_true(explore_forges(&effects, 1, &token, &waited, 1));
+    assert_true(explore_forges_heartbeat(&effects, 1, &token, &waited, 1));
     sent->term = 3;
     sent->sent_us = 36;
-    assert_true(explore_forges(&effects, 1, &token, NULL, 0));
+    assert_true(explore_forges_heartbeat(&effects, 1, &token, NULL, 0));
     sent->kind = MESSAGE_PRE_VOTE; /* carries no vote */
-    assert_false(explore_forges(&effects, 1, NULL, NULL, 0));
+    assert_false(explore_forges_heartbeat(&effects, 1, NULL, NULL, 0));
 }
 
 /* A packed state means the same as the state it came from.  Random walks are made on one state that
@@ -253,17 +254,18 @@ TEST(a_token_that_was_never_received_is_forged) {
  * at every step.  Both must offer the same moves, pack to the same bytes and be judged alike. */
 enum { PACKED_WALKS = 60, PACKED_STEPS = 250 };
 
-static struct explore_state kept, copy;
-static struct move_log kept_log = { .complete = true }, copy_log;
-static struct judge_safety whole; /* has seen the whole walk */
+static struct explore_state original, copy;
+static struct move_log original_log = { .logs_all = true }, copy_log;
+static struct safety_checker full_checker; /* has seen the whole walk */
 
-static bool whole_judge_finds_one(void) {
+static bool full_checker_finds_violation(void) {
     struct violations found = { 0 };
-    for (int i = 0; i < kept_log.count; i++) {
-        judge_safety_event(&whole, &kept_log.event[i], &found);
+    for (int i = 0; i < original_log.count; i++) {
+        safety_checker_event(&full_checker, &original_log.event[i], &found);
     }
     for (int i = 0; i < found.count; i++) {
-        if (property_applies(found.v[i].property, &subject_builtin, kept.config->elect.policy))
+        if (property_applies(found.items[i].property, &subject_builtin,
+                             original.config->elect.policy))
             return true;
     }
     return false;
@@ -271,18 +273,18 @@ static bool whole_judge_finds_one(void) {
 
 /* True: the move violates something. */
 static bool make_move(struct explore_state *self, struct move move, struct move_log *log) {
-    struct judge_safety judge;
+    struct safety_checker checker;
     struct violation violation;
-    state_judge_resume(&judge, self);
+    state_checker_restore(&checker, self);
     explore_apply(self, move, log);
-    const bool violated = state_judge_move(&judge, self, log, &violation);
+    const bool violated = state_checker_check_move(&checker, self, log, &violation);
     reduce_normalize(self);
     return violated;
 }
 
 static size_t assert_same_bytes(void) {
     uint8_t one[PACK_BYTES_MAX], other[PACK_BYTES_MAX];
-    const size_t bytes = pack_state(&kept, one);
+    const size_t bytes = pack_state(&original, one);
     assert_int_equal(pack_state(&copy, other), bytes);
     assert_memory_equal(one, other, bytes);
     return bytes;
@@ -291,37 +293,39 @@ static size_t assert_same_bytes(void) {
 /* False: it has ended with a violation, or beyond the bounds. */
 static bool walk(struct setup setup, uint64_t seed) {
     const struct explore_config config = config_for(setup);
-    struct judge_safety judge;
+    struct safety_checker checker;
     struct violation violation;
     struct rng rng;
     rng_init(&rng, seed);
-    judge_safety_init(&whole,
-                      &(struct trace_header){ .subject = &subject_builtin, .elect = config.elect });
-    explore_start(&kept, &config, rng_next(&rng) % explore_starts(&config), &kept_log);
-    assert_false(whole_judge_finds_one());
-    state_judge_resume(&judge, &kept);
-    assert_false(state_judge_move(&judge, &kept, &kept_log, &violation));
-    reduce_normalize(&kept);
+    safety_checker_init(&full_checker, &(struct trace_header){ .subject = &subject_builtin,
+                                                               .elect = config.elect });
+    explore_initial_state(&original, &config, rng_next(&rng) % explore_initial_state_count(&config),
+                          &original_log);
+    assert_false(full_checker_finds_violation());
+    state_checker_restore(&checker, &original);
+    assert_false(state_checker_check_move(&checker, &original, &original_log, &violation));
+    reduce_normalize(&original);
 
     for (int step = 0; step < PACKED_STEPS; step++) {
         uint8_t packed[PACK_BYTES_MAX];
-        unpack_state(packed, pack_state(&kept, packed), &config, &copy);
+        unpack_state(packed, pack_state(&original, packed), &config, &copy);
         assert_same_bytes();
 
         struct move moves[MOVES_MAX], copy_moves[MOVES_MAX];
-        const int count = explore_moves(&kept, moves);
-        assert_int_equal(explore_moves(&copy, copy_moves), count);
+        const int count = explore_enabled_moves(&original, moves);
+        assert_int_equal(explore_enabled_moves(&copy, copy_moves), count);
         assert_memory_equal(moves, copy_moves, (size_t)count * sizeof moves[0]);
 
         const struct move move = pick_move(&rng, moves, count);
-        (void)make_move(&kept, move, &kept_log);
+        (void)make_move(&original, move, &original_log);
         const bool violated = make_move(&copy, move, &copy_log);
-        assert_int_equal(violated, whole_judge_finds_one());
-        assert_int_equal(state_judge_agreement(&copy), state_judge_agreement(&kept));
-        assert_int_equal(state_judge_bound_ticks(&copy), state_judge_bound_ticks(&kept));
+        assert_int_equal(violated, full_checker_finds_violation());
+        assert_int_equal(state_checker_agreement(&copy), state_checker_agreement(&original));
+        assert_int_equal(state_checker_recovery_ticks(&copy),
+                         state_checker_recovery_ticks(&original));
         for (uint8_t i = 0; i < setup.nodes; i++) {
-            if (kept.node[i].life != LIFE_DOWN)
-                elect_check(&kept.node[i].elect, &config.elect);
+            if (original.node[i].status != EXPLORE_NODE_DOWN)
+                elect_check_invariants(&original.node[i].elect, &config.elect);
         }
         if (violated || assert_same_bytes() == 0)
             return false;
@@ -329,7 +333,7 @@ static bool walk(struct setup setup, uint64_t seed) {
     return true;
 }
 
-TEST(a_packed_state_goes_on_like_the_one_it_came_from) {
+TEST(a_packed_state_behaves_like_the_original) {
     static const struct setup setups[] = {
         RING(2, MAJORITY, "3 kills, 2 losses, 2 duplicates, 2 late"),
         RING(3, MAJORITY, "4 kills"),
@@ -358,7 +362,7 @@ TEST(a_packed_state_goes_on_like_the_one_it_came_from) {
 }
 
 /* Without violations this would prove nothing, so there must be some. */
-TEST(broken_rules_are_judged_the_same_packed_or_not) {
+TEST(broken_rules_get_the_same_verdict_packed_or_not) {
     static const char *const rules[] = {
         "vote-once",  "vote-timeout", "wait-after-revive", "lease-within-votes", "reply-quorum",
         "reply-term", "term-order",   "stable-storage",    "membership-delay"

@@ -24,7 +24,7 @@ enum { BUCKETS = 1 << 18 };
 /* Packed states; `next` of the bucket, `later` in the order of finding. */
 struct seen {
     struct seen *next, *later;
-    enum { UNTRIED, ON_THE_WAY, ENDS } tick;
+    enum { UNTRIED, IN_PROGRESS, ENDS } tick;
     size_t bytes;
     uint8_t at[];
 };
@@ -86,21 +86,21 @@ static void reach(struct reached *self, const uint8_t *at, size_t bytes) {
 }
 
 static void reach_all(struct reached *self, struct successors out) {
-    assert_int_equal(out.violation, 0);
+    assert_int_equal(out.violation_rank, 0);
     for (size_t i = 0; i < out.count; out.states += next[i++].bytes) {
         if (next[i].bytes > 0)
             reach(self, out.states, next[i].bytes);
     }
 }
 
-static void explore(struct reached *self, const struct explore_config *wanted) {
-    config = *wanted;
+static void explore(struct reached *self, const struct explore_config *requested) {
+    config = *requested;
     const struct model model = election_model(&config);
     reached_free(self);
     self->reductions = config.reductions;
-    for (uint32_t i = 0; i < model.starts; i++) {
+    for (uint32_t i = 0; i < model.initial_state_count; i++) {
         struct successors out = { .next = next, .states = next_states };
-        model.start(&config, i, &out);
+        model.initial_state(&config, i, &out);
         reach_all(self, out);
     }
     for (const struct seen *each = self->first; each != NULL; each = each->later) {
@@ -140,24 +140,24 @@ static bool is_within_a_tick(const struct move *moves, int count) {
 }
 
 /* Take the acknowledgements that the reduced exploration has taken at once. */
-static void take_acks(struct explore_state *explored) {
-    uint8_t kept = 0;
+static void deliver_acks(struct explore_state *explored) {
+    uint8_t saved = 0;
     for (int i = 0; i < explored->flight_count; i++) {
         const struct flight flight = explored->flight[i];
-        if (flight.message.kind == MESSAGE_ACKNOWLEDGEMENT && !flight.late &&
-            reduce_ack_at_once(explored, flight.to, &flight.message)) {
-            elect_answered(&explored->node[flight.to].elect, &explored->config->elect.timers,
-                           &flight.message, local_us(explored, flight.to));
+        if (flight.message.kind == MESSAGE_ACKNOWLEDGEMENT && !flight.is_late &&
+            reduce_ack_is_immediate(explored, flight.to, &flight.message)) {
+            elect_handle_ack(&explored->node[flight.to].elect, &explored->config->elect.timers,
+                             &flight.message, local_us(explored, flight.to));
         } else {
-            explored->flight[kept++] = flight;
+            explored->flight[saved++] = flight;
         }
     }
-    explored->flight_count = kept;
+    explored->flight_count = saved;
 }
 
 static bool is_skipped(enum reduction off, const struct explore_state *explored) {
     struct move moves[MOVES_MAX];
-    const int count = explore_moves(explored, moves);
+    const int count = explore_enabled_moves(explored, moves);
     if (off == REDUCE_JUMP)
         return count == 1 && moves[0].kind == MOVE_TICK;
     if (off == REDUCE_ORDER || off == REDUCE_UNUSED_MESSAGES || off == REDUCE_CUTS)
@@ -194,8 +194,8 @@ static size_t missing(struct setup setup, enum reduction off) {
             continue;
         explored.config = &reduced;
         reduce_normalize(&explored);
-        if (off == REDUCE_SAFE_HOPS && interruptions(&explored) == 0)
-            take_acks(&explored);
+        if (off == REDUCE_SAFE_HOPS && possible_mid_tick_faults(&explored) == 0)
+            deliver_acks(&explored);
         lost += !is_covered(packed, pack_state(&explored, packed), 1);
     }
     assert_true(without.count >= with.count || off == REDUCE_ACKS);
@@ -236,7 +236,7 @@ static const struct setup rings[] = {
 
 TEST(no_reduction_loses_a_state) {
     for (size_t i = 0; i < COUNT_OF(rings); i++) {
-        if (rings[i].slow && !tries_all())
+        if (rings[i].slow && !runs_all_cases())
             continue;
         reached_free(&without);
         for (enum reduction off = 0; off < REDUCTION_COUNT; off++) {
@@ -247,7 +247,7 @@ TEST(no_reduction_loses_a_state) {
     }
 }
 
-TEST(an_ack_is_not_taken_before_a_slow_one_that_is_yet_to_be_sent) {
+TEST(an_ack_is_not_delivered_before_a_slow_ack_that_is_yet_to_be_sent) {
     reached_free(&without);
     assert_int_equal(missing((struct setup)RING(3, MAJORITY, "1 kill, 1 late"), REDUCE_ACKS), 0);
 }
@@ -268,9 +268,9 @@ static bool tick_ends(struct seen *self) {
     int count = 0;
     if (self->tick != UNTRIED)
         return self->tick == ENDS;
-    self->tick = ON_THE_WAY;
+    self->tick = IN_PROGRESS;
     unpack_state(self->at, self->bytes, &config, &explored);
-    (void)explore_moves(&explored, moves);
+    (void)explore_enabled_moves(&explored, moves);
     struct successors out = expand(self->at, self->bytes);
     for (size_t i = 0; i < out.count; out.states += next[i++].bytes) {
         if (next[i].bytes == 0 || !is_within_a_tick(&moves[i], 1))
@@ -287,7 +287,7 @@ static bool tick_ends(struct seen *self) {
 
 TEST(a_tick_has_no_cycle) {
     for (size_t i = 0; i < COUNT_OF(rings); i++) {
-        if (rings[i].slow && !tries_all())
+        if (rings[i].slow && !runs_all_cases())
             continue;
         explore_every_order(rings[i]);
         for (struct seen *each = without.first; each != NULL; each = each->later) {
@@ -301,8 +301,8 @@ static bool finds_violation(const uint8_t *at, size_t bytes) {
     uint8_t states[4 * PACK_BYTES_MAX];
     struct successor after[4];
     const struct successors out = expand(at, bytes);
-    if (out.violation != 0 || next[0].ticks > 0)
-        return out.violation != 0;
+    if (out.violation_rank != 0 || next[0].ticks > 0)
+        return out.violation_rank != 0;
     assert_true(out.count <= 4);
     memcpy(states, out.states, out.used);
     memcpy(after, next, sizeof after);
@@ -320,21 +320,21 @@ TEST(a_step_that_ends_a_lease_is_not_moved_before_anothers_grant) {
     static struct move_log log;
     uint8_t packed[PACK_BYTES_MAX];
     config = config_for((struct setup)RING(3, MAJORITY, "", .broken = { "own-vote-timeout" }));
-    config.properties = 1u << PROPERTY_S2;
-    explore_start(&explored, &config, 0, &log);
+    config.properties = 1u << PROPERTY_SINGLE_LEADER;
+    explore_initial_state(&explored, &config, 0, &log);
     const int64_t now_us = explored.now_us, later_us = now_us + 2 * config.tick_us;
     struct elect *a = &explored.node[0].elect, *b = &explored.node[1].elect,
                  *c = &explored.node[2].elect;
     a->role = ROLE_LEADER;
-    a->hard_state = (struct hard_state){ .term = 1, .voted = 0 };
+    a->hard_state = (struct hard_state){ .term = 1, .voted_for = 0 };
     a->lease_term = 1;
     a->candidate_since_us = now_us;
-    a->lease_us = a->heartbeat_us = later_us;
+    a->lease_until_us = a->next_heartbeat_us = later_us;
     b->role = ROLE_CANDIDATE;
-    b->hard_state = (struct hard_state){ .term = 3, .voted = 1 };
+    b->hard_state = (struct hard_state){ .term = 3, .voted_for = 1 };
     b->candidate_since_us = now_us;
-    b->vote_until_us = b->heartbeat_us = later_us;
-    c->hard_state = (struct hard_state){ .term = 3, .voted = 1 };
+    b->vote_until_us = b->next_heartbeat_us = later_us;
+    c->hard_state = (struct hard_state){ .term = 3, .voted_for = 1 };
     c->vote_until_us = later_us;
     const struct message mine = { .kind = MESSAGE_HEARTBEAT,
                                   .origin = 1,

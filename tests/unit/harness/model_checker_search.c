@@ -27,7 +27,8 @@ static struct explore_result result, other;
 static struct search_limits limits;
 
 static void default_limits(void) {
-    limits = (struct search_limits){ .jobs = 1, .states_max = 3000000, .memory_max = 1u << 30 };
+    limits =
+        (struct search_limits){ .jobs = 1, .states_max = 3000000, .memory_max_bytes = 1u << 30 };
 }
 
 static void run(struct setup setup, struct explore_result *out) {
@@ -59,7 +60,7 @@ TEST(tiny_rings_have_exactly_these_states) {
     }
 }
 
-TEST(three_threads_judge_liveness_like_one) {
+TEST(three_threads_check_liveness_like_one) {
     default_limits();
     const struct setup setup =
         RING(2, MAJORITY, "1 kill, 1 loss, 1 duplicate, 1 late", .liveness = true);
@@ -67,7 +68,7 @@ TEST(three_threads_judge_liveness_like_one) {
     limits.jobs = 3;
     run(setup, &other);
     assert_int_equal(result.stats.states, other.stats.states);
-    assert_int_equal(result.liveness.unsure, other.liveness.unsure);
+    assert_int_equal(result.liveness.undecided_states, other.liveness.undecided_states);
     assert_int_equal(result.liveness.ticks_max, other.liveness.ticks_max);
 }
 
@@ -99,7 +100,7 @@ TEST(reductions_change_no_verdict) {
     };
     for (size_t i = 0; i < COUNT_OF(setups); i++) {
         struct setup setup = setups[i];
-        if (setup.slow && !tries_all())
+        if (setup.slow && !runs_all_cases())
             continue;
         setup.liveness = true;
         run(setup, &result);
@@ -120,11 +121,17 @@ TEST(reductions_change_no_verdict) {
 /* Up to three faults and two broken rules; one property is judged. */
 TEST(reductions_change_no_verdict_on_random_rings) {
     default_limits();
-    static const enum property judged[] = { PROPERTY_S1, PROPERTY_S2, PROPERTY_S3, PROPERTY_S4,
-                                            PROPERTY_S5, PROPERTY_S6, PROPERTY_S8, PROPERTY_L1 };
+    static const enum property checked[] = { PROPERTY_ELECTION_SAFETY,
+                                             PROPERTY_SINGLE_LEADER,
+                                             PROPERTY_VOTE_AND_TERM,
+                                             PROPERTY_QUORUM_CERTIFICATE,
+                                             PROPERTY_LEASE_WITHIN_VOTES,
+                                             PROPERTY_KNOWN_LEADER,
+                                             PROPERTY_FENCING,
+                                             PROPERTY_RECOVERY };
     int found = 0;
     limits.states_max = 20000;
-    for (int seed = 1; seed <= (tries_all() ? 100 : 25); seed++) {
+    for (int seed = 1; seed <= (runs_all_cases() ? 100 : 25); seed++) {
         struct rng chance;
         rng_init(&chance, (uint64_t)seed);
         struct setup setup = { .nodes = (uint8_t)(2 + rng_below(&chance, 2)) };
@@ -139,9 +146,9 @@ TEST(reductions_change_no_verdict_on_random_rings) {
             setup.broken[0] = rule_table[rng_below(&chance, RULE_COUNT)].name;
         if (rng_below(&chance, 4) == 0)
             setup.broken[1] = rule_table[rng_below(&chance, RULE_COUNT)].name;
-        const enum property property = judged[rng_below(&chance, COUNT_OF(judged))];
+        const enum property property = checked[rng_below(&chance, COUNT_OF(checked))];
         struct explore_config config = config_for(setup);
-        config.liveness = property == PROPERTY_L1;
+        config.checks_liveness = property == PROPERTY_RECOVERY;
         config.properties = 1u << property;
 
         assert_true(explore_run(&config, &limits, &result));
@@ -156,7 +163,7 @@ TEST(reductions_change_no_verdict_on_random_rings) {
     assert_true(found > 0);
 }
 
-TEST(a_livelock_comes_back_to_where_it_was) {
+TEST(a_livelock_returns_to_its_first_state) {
     default_limits();
     static struct explore_state ring;
     static struct move_log log;
@@ -165,35 +172,35 @@ TEST(a_livelock_comes_back_to_where_it_was) {
     run((struct setup)RING(3, MAJORITY, "1 partition", .liveness = true,
                            .broken = { "higher-term" }),
         &result);
-    assert_uint_in_range(path->loop, 0, path->length - 1);
+    assert_uint_in_range(path->loop_start, 0, path->length - 1);
 
-    explore_start(&ring, &path->config, path->start, &log);
+    explore_initial_state(&ring, &path->config, path->initial_index, &log);
     for (int i = 0; i < path->length; i++) {
         struct move moves[MOVES_MAX];
-        struct judge_safety judge;
+        struct safety_checker checker;
         struct violation violation;
-        if (i == path->loop)
+        if (i == path->loop_start)
             (void)pack_state(&ring, first);
-        (void)explore_moves(&ring, moves);
-        assert_true(i < path->loop || moves[path->move[i]].kind < MOVE_FIRST_FAULT);
-        state_judge_resume(&judge, &ring);
+        (void)explore_enabled_moves(&ring, moves);
+        assert_true(i < path->loop_start || moves[path->move[i]].kind < MOVE_FIRST_FAULT);
+        state_checker_restore(&checker, &ring);
         explore_apply(&ring, moves[path->move[i]], &log);
-        assert_false(state_judge_move(&judge, &ring, &log, &violation));
+        assert_false(state_checker_check_move(&checker, &ring, &log, &violation));
         reduce_normalize(&ring);
     }
     assert_memory_equal(first, last, pack_state(&ring, last));
 }
 
-TEST(liveness_is_not_judged_beyond_the_memory_limit) {
+TEST(liveness_is_not_checked_beyond_the_memory_limit) {
     default_limits();
     const struct setup setup = RING(3, MAJORITY, "1 kill, 1 partition", .liveness = true);
     run(setup, &result);
-    assert_true(result.liveness.judged);
-    limits.memory_max = result.stats.bytes - 1;
+    assert_true(result.liveness.is_checked);
+    limits.memory_max_bytes = result.stats.bytes - 1;
     run(setup, &other);
     assert_int_equal(other.stats.limit, LIMIT_MEMORY);
-    assert_false(other.liveness.judged);
-    assert_true(other.stats.bytes <= limits.memory_max);
+    assert_false(other.liveness.is_checked);
+    assert_true(other.stats.bytes <= limits.memory_max_bytes);
 }
 
 /* Replays the path of a walk with the search's own steps, on packed states. */
@@ -202,7 +209,7 @@ static uint32_t violation_at_the_end(struct explore_path *path) {
     static uint8_t space[MOVES_MAX * PACK_BYTES_MAX], state[PACK_BYTES_MAX];
     const struct model model = election_model(&path->config);
     struct successors out = { .next = next, .states = space };
-    model.start(model.context, path->start, &out);
+    model.initial_state(model.context, path->initial_index, &out);
     for (int i = 0, move = 0; i < path->length; move = path->move[i++]) {
         const uint8_t *at = space;
         assert_true((size_t)move < out.count);
@@ -211,24 +218,24 @@ static uint32_t violation_at_the_end(struct explore_path *path) {
         memcpy(state, at, next[move].bytes);
         out = (struct successors){ .next = next, .states = space };
         (void)model.expand(model.context, state, next[move].bytes, true, &out);
-        if (out.violation != 0)
+        if (out.violation_rank != 0)
             break;
     }
-    return out.violation;
+    return out.violation_rank;
 }
 
-TEST(walks_find_what_the_search_is_far_from_with_any_number_of_threads) {
+TEST(walks_find_deep_violations_with_any_number_of_threads) {
     default_limits();
     const struct setup setup =
         RING(5, MAJORITY, "2 kills, 2 losses, 1 partition, 1 pause", .broken = { "vote-once" });
     limits.states_max = 30000;
     run(setup, &result);
-    assert_true(result.violated && result.path.walked);
+    assert_true(result.violated && result.path.is_from_walk);
     assert_true(result.path.length > (int)result.stats.depth);
     assert_int_equal(violation_at_the_end(&result.path), 1);
     limits.jobs = 2;
     run(setup, &other);
-    assert_true(other.violated && other.path.walked);
+    assert_true(other.violated && other.path.is_from_walk);
 }
 
 /* Walks as beside a search of this many transitions. */
@@ -236,10 +243,10 @@ static bool walks_find(struct setup setup, uint64_t transitions) {
     struct walks walks = { .result = &other };
     other = (struct explore_result){ .path.config = config_for(setup) };
     rng_init(&walks.rng, 0);
-    return walks_scout(&walks, &(struct search_stats){ .transitions = transitions });
+    return walks_simulate(&walks, &(struct search_stats){ .transitions = transitions });
 }
 
-TEST(walks_judge_l1_as_the_search_does) {
+TEST(walks_check_recovery_like_the_search) {
     static const struct setup setups[] = {
         RING(3, MAJORITY, "1 partition, 1 kill"),
         RING(3, MAJORITY, "1 loss, 2 resigns"),
@@ -254,24 +261,25 @@ TEST(walks_judge_l1_as_the_search_does) {
         setup.liveness = true;
         assert_int_equal(walks_find(setup, 4000000), setup.broken[0] != NULL);
         if (other.violated)
-            assert_int_equal(other.path.violation.property, PROPERTY_L1);
+            assert_int_equal(other.path.violation.property, PROPERTY_RECOVERY);
     }
 }
 
-TEST(a_small_search_is_left_alone) {
+TEST(a_small_search_runs_without_walks) {
     const struct setup setup = RING(3, MAJORITY, "1 kill", .broken = { "vote-timeout" });
     assert_false(walks_find(setup, 500000));
     assert_true(walks_find(setup, 2000000));
 }
 
-TEST(the_number_of_start_states_does_not_wrap_round) {
+TEST(the_number_of_start_states_does_not_overflow) {
     struct explore_config config =
         config_for((struct setup)RING(5, MAJORITY, "1 kill", .drift = true, .any = true));
     uint64_t fewer = 0;
     for (int units = 20; units < 250; units++) {
         config.elect.timers.vote_timeout_us = units * config.unit_us;
-        assert_true(explore_starts(&config) > fewer || explore_starts(&config) == UINT64_MAX);
-        fewer = explore_starts(&config);
+        assert_true(explore_initial_state_count(&config) > fewer ||
+                    explore_initial_state_count(&config) == UINT64_MAX);
+        fewer = explore_initial_state_count(&config);
     }
     assert_true(fewer == UINT64_MAX);
 }
@@ -280,15 +288,15 @@ TEST(with_a_link_cut_one_way_some_node_must_lead) {
     static struct explore_state ring;
     static struct move_log log;
     const struct explore_config config = config_for((struct setup)RING(3, MAJORITY, ""));
-    explore_start(&ring, &config, 0, &log);
-    assert_int_equal(state_judge_agreement(&ring), AGREEMENT_MISSING);
+    explore_initial_state(&ring, &config, 0, &log);
+    assert_int_equal(state_checker_agreement(&ring), AGREEMENT_MISSING);
     ring.blocked[0] = set_of(1);
-    assert_int_equal(state_judge_agreement(&ring), LEADER_MISSING);
+    assert_int_equal(state_checker_agreement(&ring), LEADER_MISSING);
     ring.node[2].elect.role = ROLE_LEADER;
-    ring.node[2].elect.lease_us = config.tick_us;
-    assert_int_equal(state_judge_agreement(&ring), LEADER_PRESENT);
+    ring.node[2].elect.lease_until_us = config.tick_us;
+    assert_int_equal(state_checker_agreement(&ring), LEADER_PRESENT);
     ring.blocked[1] = set_of(2);
-    assert_int_equal(state_judge_agreement(&ring), LEADER_PRESENT); /* A and C */
+    assert_int_equal(state_checker_agreement(&ring), LEADER_PRESENT); /* A and C */
     ring.blocked[2] = set_of(0);
-    assert_int_equal(state_judge_agreement(&ring), AGREEMENT_NOT_REQUIRED);
+    assert_int_equal(state_checker_agreement(&ring), AGREEMENT_NOT_REQUIRED);
 }

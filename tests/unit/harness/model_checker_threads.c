@@ -31,22 +31,24 @@ static enum expansion expand(void *context, const uint8_t *state, size_t bytes, 
     memcpy(&at, state, bytes);
     add(out, at.x + 1, at.y);
     if (at.y % 100 == 0 && !alone)
-        return EXPAND_ALONE;
+        return EXPAND_RETRY_EXCLUSIVE;
     add(out, at.x, at.y + 1);
     if (context != NULL && at.x == *(int *)context)
-        out->violation = at.y == 7 ? 1 : 2;
+        out->violation_rank = at.y == 7 ? 1 : 2;
     return EXPANDED;
 }
 
-static const struct model grid = { .starts = HEIGHT,
+static const struct model grid = { .initial_state_count = HEIGHT,
                                    .successors_max = 2,
                                    .bytes_max = sizeof(struct point),
                                    .finish_level = true,
-                                   .start = start,
+                                   .initial_state = start,
                                    .expand = expand };
 
 static struct search_limits limits_for(int jobs) {
-    return (struct search_limits){ .jobs = jobs, .states_max = UINT32_MAX, .memory_max = SIZE_MAX };
+    return (struct search_limits){ .jobs = jobs,
+                                   .states_max = UINT32_MAX,
+                                   .memory_max_bytes = SIZE_MAX };
 }
 
 TEST(every_state_and_move_is_counted_once) {
@@ -69,8 +71,8 @@ TEST(the_best_violation_of_a_level_is_found_by_a_shortest_path) {
     struct search_path path;
     model.context = &(int){ 20 };
     struct search *search = search_run(&model, &limits, &stats);
-    assert_int_equal(stats.violation, 1);
-    assert_true(search_path(search, stats.violating, &path));
+    assert_int_equal(stats.violation_rank, 1);
+    assert_true(search_path(search, stats.violating_state, &path));
     assert_int_equal(path.start, 7);
     assert_int_equal(path.length, 20);
     assert_int_equal(path.fingerprint[19], search_fingerprint(&(struct point){ 20, 7 }, 4));
@@ -91,10 +93,10 @@ TEST(a_limit_ends_the_search_and_is_named) {
     assert_uint_in_range(stats.states, 1000, 1001);
 
     limits = limits_for(2);
-    limits.memory_max = 8 << 20;
+    limits.memory_max_bytes = 8 << 20;
     search_close(search_run(&grid, &limits, &stats));
     assert_int_equal(stats.limit, LIMIT_MEMORY);
-    assert_true(stats.bytes <= limits.memory_max);
+    assert_true(stats.bytes <= limits.memory_max_bytes);
 
     limits = limits_for(2);
     limits.interrupted = always;

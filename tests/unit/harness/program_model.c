@@ -21,7 +21,7 @@
 static struct program_check check;
 static const struct search_limits limits = { .jobs = 1,
                                              .states_max = 4000000,
-                                             .memory_max = SIZE_MAX / 4 };
+                                             .memory_max_bytes = SIZE_MAX / 4 };
 
 AFTER_EACH_TEST {
     program_check_close(&check);
@@ -51,7 +51,7 @@ static void check_program(const char *command, struct explore_config config) {
     check.header.engine = ENGINE_CHECK;
     if (program_check_run(&check, command, the_launcher(), &limits, &info) != ERR_NONE)
         fail_msg("%s: %s", command, info.text);
-    assert_false(check.forgets);
+    assert_false(check.has_memory_gap);
 }
 
 static void check_seed(int seed, struct explore_config config, bool reduce) {
@@ -60,7 +60,7 @@ static void check_seed(int seed, struct explore_config config, bool reduce) {
     if (access(node, X_OK) != 0)
         assert_int_equal(system(text_temp("cc -o %s tests/data/nodes/mistaken.c", node)), 0);
     snprintf(command, sizeof command, "exec %s %d", node, seed);
-    config.symmetry = reduce;
+    config.uses_symmetry = reduce;
     config.first_pass = reduce ? 200 : 0;
     check_program(command, config);
 }
@@ -71,95 +71,97 @@ static void check_seed(int seed, struct explore_config config, bool reduce) {
 static bool is_confirmed(void) {
     static struct monitor monitor;
     monitor_init(&monitor, &check.header, NULL);
-    monitor.judged = UINT32_C(1) << check.broken;
+    monitor.checked_properties = UINT32_C(1) << check.violated;
     assert_true(program_check_replay(&check, &monitor.sink));
-    const int64_t open_us = monitor_open_us(&monitor, monitor.state.now_us);
+    const int64_t open_us = monitor_pending_until_us(&monitor, monitor.state.now_us);
     if (open_us != TIME_PAST)
-        monitor_time(&monitor, open_us + 1);
+        monitor_check_deadlines(&monitor, open_us + 1);
     return monitor.verdict.violations > 0;
 }
 
 static const char *verdict(void) {
-    if (check.broken != PROPERTY_COUNT)
-        return property_code(check.broken);
+    if (check.violated != PROPERTY_COUNT)
+        return property_code(check.violated);
     assert_int_equal(check.stats.limit, LIMIT_NONE);
-    if (!check.led)
+    if (!check.has_seen_leader)
         return "nobody leads";
-    return check.unjudged.why[PROPERTY_L1] == UNJUDGED_NOT ? "holds" : "safe";
+    return check.unchecked.reason[PROPERTY_RECOVERY] == UNCHECKED_NONE ? "holds" : "safe";
 }
 
 TEST(a_hundred_random_broken_elections_get_the_same_verdict_without_reductions) {
     int found[PROPERTY_COUNT + 1] = { 0 }, proved = 0, guided = 0, walks = 0;
-    const int seeds = unless_all(23, 102);
+    const int seeds = case_count(23, 102);
     for (int seed = 0; seed < seeds; seed++) {
         struct explore_config config = ring_for(seed);
         check_seed(seed, config, true);
         const char *reduced = verdict();
-        const enum property broken = check.broken;
+        const enum property broken = check.violated;
         const uint32_t steps = check.steps;
         const bool fails = broken != PROPERTY_COUNT;
         found[broken]++;
-        proved += check.sets;
-        const bool walked = check.walked; /* then its length is left to chance */
+        proved += check.uses_sets;
+        const bool walked = check.is_from_walk; /* then its length is left to chance */
         walks += walked;
         guided += fails && !walked && check.explorer->tried_sets && check.stats.states < 200;
-        if (fails && (check.sets || !is_confirmed()))
+        if (fails && (check.uses_sets || !is_confirmed()))
             fail_msg("seed %d: no counterexample", seed);
 
         check_seed(seed, config, false);
-        assert_false(check.sets || check.symmetric);
-        if (fails && check.broken != broken && broken != PROPERTY_L1) { /* it breaks two */
+        assert_false(check.uses_sets || check.used_symmetry);
+        if (fails && check.violated != broken && broken != PROPERTY_RECOVERY) { /* it breaks two */
             config.properties = UINT32_C(1) << broken;
             check_seed(seed, config, false);
         }
-        if (walked && check.broken == PROPERTY_N1)
+        if (walked && check.violated == PROPERTY_NODE_PROTOCOL)
             continue; /* nearer, and always judged */
         if (!text_equal(reduced, verdict()) || (!walked && steps > check.steps + 2)) {
             fail_msg("seed %d: %s in %u steps, but without reductions %s in %u", seed, reduced,
                      steps, verdict(), check.steps);
         }
     }
-    assert_true(found[PROPERTY_S1] > 0 && found[PROPERTY_S3] > 0 && found[PROPERTY_S6] > 0);
-    assert_true(found[PROPERTY_L1] > 0 && found[PROPERTY_N1] > 0);
+    assert_true(found[PROPERTY_ELECTION_SAFETY] > 0 && found[PROPERTY_VOTE_AND_TERM] > 0 &&
+                found[PROPERTY_KNOWN_LEADER] > 0);
+    assert_true(found[PROPERTY_RECOVERY] > 0 && found[PROPERTY_NODE_PROTOCOL] > 0);
     assert_true(proved >= seeds / 5 && guided > 0 && walks > 0 &&
                 found[PROPERTY_COUNT] < seeds * 3 / 5);
 }
 
 /* ---- states ---- */
 
-enum { KEPT_MAX = 200000 };
-static struct kept {
+enum { SAVED_MAX = 200000 };
+static struct saved_state {
     uint64_t key;       /* of the local states, crashes left and judges' memory */
     uint16_t state[60]; /* with message sets */
-} kept[KEPT_MAX];
-static size_t kept_count, uncovered;
+} saved_state[SAVED_MAX];
+static size_t saved_count, uncovered;
 /* [with sets][node][term]: a bit for each node that it follows then; its own if it leads */
 static uint16_t decisions[2][3][3];
 
 static uint64_t key_of(const struct explorer *explorer, const uint16_t *state) {
     uint16_t copy[STATE_LENGTH_MAX];
-    memcpy(copy, state, (size_t)explorer->links * sizeof *copy);
-    copy[explorer->budget] &= BOUND_MAX;
+    memcpy(copy, state, (size_t)explorer->links_offset * sizeof *copy);
+    copy[explorer->budget_offset] &= BOUND_MAX;
     for (int node = 0; node < explorer->nodes; node++) {
-        const struct reported *is = &explorer->cache.local[state[node]].reported;
+        const struct reported_state *is = &explorer->cache.local[state[node]].reported;
         if (is->leader != NODE_NONE)
-            decisions[check.sets][node][is->term] |= 1u << is->leader;
+            decisions[check.uses_sets][node][is->term] |= 1u << is->leader;
     }
-    return search_fingerprint(copy, (size_t)explorer->links * sizeof *copy);
+    return search_fingerprint(copy, (size_t)explorer->links_offset * sizeof *copy);
 }
 
-static int compare_kept(const void *a, const void *b) {
-    const struct kept *one = a, *other = b;
+static int compare_saved(const void *a, const void *b) {
+    const struct saved_state *one = a, *other = b;
     return (one->key > other->key) - (one->key < other->key);
 }
 
 /* With all its renamings, if the search has made one state of them. */
-static bool keep(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
+static bool save_state(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     const struct scope *scope = context;
     struct explorer *explorer = scope->explorer;
-    for (int p = 0; p < (!scope->symmetric ? 1 : explorer->nodes == 2 ? 2 : 6); p++) {
-        assert_true(kept_count < KEPT_MAX && explorer->length <= (int)COUNT_OF(kept->state));
-        struct kept *one = &kept[kept_count++];
+    for (int p = 0; p < (!scope->uses_symmetry ? 1 : explorer->nodes == 2 ? 2 : 6); p++) {
+        assert_true(saved_count < SAVED_MAX &&
+                    explorer->length <= (int)COUNT_OF(saved_state->state));
+        struct saved_state *one = &saved_state[saved_count++];
         memcpy(one->state, bytes, (size_t)explorer->length * sizeof *one->state);
         if (p > 0)
             model_symmetry_apply(explorer, p, (const uint16_t *)bytes, one->state);
@@ -170,8 +172,8 @@ static bool keep(void *context, const uint8_t *bytes, uint32_t number, uint32_t 
 
 static bool has_messages(const struct explorer *explorer, const uint16_t *sets,
                          const uint16_t *state) {
-    for (int at = explorer->links; at < explorer->length; at++) {
-        uint16_t set = sets[at - (at - explorer->links) % explorer->channel];
+    for (int at = explorer->links_offset; at < explorer->length; at++) {
+        uint16_t set = sets[at - (at - explorer->links_offset) % explorer->channel];
         while (set != 0 && explorer->cache.set[set].highest != state[at])
             set = explorer->cache.set[set].rest;
         if (state[at] != 0 && set == 0)
@@ -183,11 +185,12 @@ static bool has_messages(const struct explorer *explorer, const uint16_t *sets,
 static bool find_cover(void *context, const uint8_t *bytes, uint32_t number, uint32_t depth) {
     const struct explorer *explorer = ((const struct scope *)context)->explorer;
     const uint16_t *state = (const uint16_t *)bytes;
-    const struct kept wanted = { .key = key_of(explorer, state) };
-    const struct kept *at = bsearch(&wanted, kept, kept_count, sizeof *kept, compare_kept);
-    while (at != NULL && at > kept && at[-1].key == wanted.key)
+    const struct saved_state expected = { .key = key_of(explorer, state) };
+    const struct saved_state *at =
+        bsearch(&expected, saved_state, saved_count, sizeof *saved_state, compare_saved);
+    while (at != NULL && at > saved_state && at[-1].key == expected.key)
         at--;
-    for (; at != NULL && at < kept + kept_count && at->key == wanted.key; at++) {
+    for (; at != NULL && at < saved_state + saved_count && at->key == expected.key; at++) {
         if (has_messages(explorer, at->state, state))
             return true;
     }
@@ -197,7 +200,7 @@ static bool find_cover(void *context, const uint8_t *bytes, uint32_t number, uin
 
 static void visit_all(bool sets, bool symmetric) {
     struct explorer *explorer = check.explorer;
-    check.sets = false;
+    check.uses_sets = false;
     assert_true(model_start(explorer, explorer->path));
     if (symmetric)
         model_symmetry_open(explorer);
@@ -205,27 +208,27 @@ static void visit_all(bool sets, bool symmetric) {
         symmetric && model_symmetry_holds(explorer); /* L1 has asked about higher terms since */
     if (sets)
         model_start_sets(explorer);
-    struct scope scope = { explorer, explorer->path->state, symmetric, .sets = sets,
-                           .terms = check.config.highest_term };
+    struct scope scope = { explorer, explorer->path->state, symmetric, .uses_sets = sets,
+                           .max_term = check.config.highest_term };
     struct model model = model_for_search(&scope);
     struct search_stats stats;
-    model.visit = sets ? keep : find_cover;
+    model.visit = sets ? save_state : find_cover;
     search_close(search_run(&model, &limits, &stats));
     free(explorer->symmetry);
     explorer->symmetry = NULL;
-    assert_true(stats.violation == 0 && stats.limit == LIMIT_NONE);
+    assert_true(stats.violation_rank == 0 && stats.limit == LIMIT_NONE);
     assert_int_equal(explorer->cache.err, ERR_NONE);
 }
 
 TEST(message_sets_cover_every_state_of_a_small_ring_and_have_the_same_decisions) {
-    for (int seed = 0; seed < unless_all(10, 40); seed++) {
+    for (int seed = 0; seed < case_count(10, 40); seed++) {
         check_seed(seed, ring_for(seed), true);
-        if (!check.sets)
+        if (!check.uses_sets)
             continue;
-        kept_count = uncovered = 0;
+        saved_count = uncovered = 0;
         memset(decisions, 0, sizeof decisions);
-        visit_all(true, check.symmetric);
-        qsort(kept, kept_count, sizeof *kept, compare_kept);
+        visit_all(true, check.used_symmetry);
+        qsort(saved_state, saved_count, sizeof *saved_state, compare_saved);
         visit_all(false, false);
         if (uncovered > 0)
             fail_msg("seed %d: %zu states are not covered", seed, uncovered);
@@ -235,8 +238,8 @@ TEST(message_sets_cover_every_state_of_a_small_ring_and_have_the_same_decisions)
 
 /* ---- programs for which message sets are too much ---- */
 
-/* A leads, and sends "hello" with its `init`.  B answers each line that it gets with `answer`. */
-static void check_shell(const char *answer) {
+/* A leads, and sends "hello" with its `init`.  B answers each line that it gets with `response`. */
+static void check_shell(const char *response) {
     static char script[1500];
     snprintf(
         script, sizeof script,
@@ -245,7 +248,7 @@ static void check_shell(const char *answer) {
         "if has init; then n=0; [ $role = leader ] && send B hello\n"
         "elif [ $role = follower ]; then %s; fi\n"
         "send ringleader state '\"term\":1,\"role\":\"'$role'\",\"memory\":'${n:=$m}; m=$n; done",
-        SHELL, answer);
+        SHELL, response);
     struct explore_config config = {
         .elect.nodes = 2, .highest_term = 1, .channel = 2, .first_pass = 1
     };
@@ -254,15 +257,15 @@ static void check_shell(const char *answer) {
     check_program(script, config);
 }
 
-TEST(what_goes_wrong_only_beyond_the_bounds_is_no_violation) {
+TEST(a_failure_only_beyond_the_bounds_is_not_a_violation) {
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 1 ] || exit 1");
     EXPECT_TEXT(verdict(), "N1");
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 2 ] || exit 1");
     EXPECT_TEXT(verdict(), "holds");
-    assert_true(!check.sets && check.method.sets_fail);
+    assert_true(!check.uses_sets && check.method.sets_failed);
     check_shell("n=$((${n:-$m} + 1)); [ $n -le 2 ] || role=leader; [ $n -le 3 ] || n=3");
     EXPECT_TEXT(verdict(), "holds");
-    assert_true(!check.sets && check.explorer->tried_sets);
+    assert_true(!check.uses_sets && check.explorer->tried_sets);
     check_shell("n=1");
-    assert_true(check.sets);
+    assert_true(check.uses_sets);
 }

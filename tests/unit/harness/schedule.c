@@ -27,16 +27,16 @@ static struct trace_header cluster_of(uint8_t members, uint8_t store_nodes) {
 
 /* ---- drawing ---- */
 
-TEST(every_real_form_and_moment_is_drawn_and_makes_a_valid_scenario) {
+TEST(every_template_and_trigger_for_systems_is_generated_and_makes_a_valid_scenario) {
     static struct scenario scenario;
-    const struct fault_form *form;
+    const struct fault_template *form;
     bool is_drawn[200] = { false };
-    uint64_t moments = 0;
+    uint64_t triggers = 0;
 
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
         const struct trace_header header = cluster_of((uint8_t)(2 + seed % 5), (uint8_t)(seed % 4));
-        const struct draw_menu menu = draw_menu_of(&header);
-        const struct schedule schedule = schedule_draw(&menu, seed);
+        const struct schedule_generator generator = schedule_generator_for(&header);
+        const struct schedule schedule = schedule_generate(&generator, seed);
         struct schedule_script script;
         struct statement_error error;
 
@@ -46,42 +46,44 @@ TEST(every_real_form_and_moment_is_drawn_and_makes_a_valid_scenario) {
         assert_int_equal(scenario.count, script.count);
 
         for (int i = 0; i < schedule.count; i++) {
-            assert_true(statement_check(&scenario.line[script.strikes[i]].statement,
+            assert_true(statement_check(&scenario.line[script.injections[i]].statement,
                                         header.elect.nodes, &error));
-            for (int nth = 0; (form = fault_form_at(header.subject, nth)) != NULL; nth++)
-                is_drawn[nth] |= form == schedule.fault[i].form;
-            moments |= 1u << schedule.fault[i].moment;
+            for (int nth = 0; (form = fault_template_at(header.subject, nth)) != NULL; nth++)
+                is_drawn[nth] |= form == schedule.fault[i].definition;
+            triggers |= 1u << schedule.fault[i].trigger;
         }
     }
 
     /* What only programs have is never drawn for a real system, and neither is a step. */
-    for (int i = 0; (form = fault_form_at(&subject_system, i)) != NULL; i++)
-        assert_int_equal(is_drawn[i],
-                         form->like == NULL && (form->traits & (TRAIT_SIMULATED | TRAIT_PROGRAMS |
-                                                                TRAIT_NOT_DRAWN)) == 0);
-    assert_int_equal(moments, (2u << MOMENT_TOGETHER) - 1);
+    for (int i = 0; (form = fault_template_at(&subject_system, i)) != NULL; i++)
+        assert_int_equal(is_drawn[i], form->based_on == NULL &&
+                                          (form->traits & (TRAIT_SIMULATED | TRAIT_PROGRAMS |
+                                                           TRAIT_NOT_RANDOM)) == 0);
+    assert_int_equal(triggers, (2u << TRIGGER_WITH_PREVIOUS) - 1);
 }
 
-TEST(each_form_can_have_each_target_that_is_on_the_menu) {
+TEST(each_template_can_have_each_enabled_target) {
     static struct scenario scenario;
     struct trace_header header = cluster_of(9, 0);
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++)
         header.programs.kinds.declared[kind] = set_of((uint8_t)kind);
 
     const struct trace_header service = cluster_of(3, 3);
-    const struct draw_menu menus[] = { draw_menu_of(&header), draw_menu_of(&service) };
+    const struct schedule_generator generators[] = { schedule_generator_for(&header),
+                                                     schedule_generator_for(&service) };
 
-    for (int i = 0; i < 2 * DRAWN_FORMS_MAX * TARGET_COUNT; i++) {
-        const struct draw_menu *menu = &menus[i % 2];
+    for (int i = 0; i < 2 * GENERATOR_TEMPLATES_MAX * TARGET_COUNT; i++) {
+        const struct schedule_generator *generator = &generators[i % 2];
         const int form = i / 2 / TARGET_COUNT;
         const enum fault_target target = (enum fault_target)(i / 2 % TARGET_COUNT);
         struct schedule_script script;
         struct statement_error error;
-        if ((menu->targets[form] >> target & 1) == 0)
+        if ((generator->targets[form] >> target & 1) == 0)
             continue;
 
-        const struct schedule one = { 1,
-                                      { aimed(MOMENT_SETTLED, menu->form[form]->name, target) } };
+        const struct schedule one = {
+            1, { fault_at(TRIGGER_STABLE, generator->templates[form]->name, target) }
+        };
         schedule_script_write(&one, &header, &script);
         if (scenario_parse(script.text, strlen(script.text), "one", &scenario, &error, 1) > 0)
             fail_msg("%s\n%s", error.message, script.text);
@@ -90,36 +92,38 @@ TEST(each_form_can_have_each_target_that_is_on_the_menu) {
 
 static void assert_survivable(const struct schedule *schedule) {
     for (int i = 0; i < schedule->count; i++) {
-        const struct aimed_fault *fault = &schedule->fault[i];
+        const struct scheduled_fault *fault = &schedule->fault[i];
         assert_false(fault_overlaps(fault) && (i == 0 || fault_overlaps(fault - 1)));
-        if (!form_has(fault->form, TRAIT_DAMAGES))
+        if (!fault_template_has(fault->definition, TRAIT_DAMAGES))
             continue;
 
         assert_true(fault->target == TARGET_LEADER || fault->target == TARGET_NEXT);
-        assert_int_equal(fault->moment, MOMENT_SETTLED);
+        assert_int_equal(fault->trigger, TRIGGER_STABLE);
         if (i + 1 < schedule->count)
-            assert_true(fault[1].moment == MOMENT_SETTLED && fault->form->family != FAMILY_WIPE);
+            assert_true(fault[1].trigger == TRIGGER_STABLE &&
+                        fault->definition->family != FAMILY_WIPE);
     }
 }
 
 TEST(no_schedule_and_no_part_of_one_damages_a_disk_amid_other_faults) {
     const struct trace_header header = cluster_of(5, 0);
-    const struct draw_menu menu = draw_menu_of(&header);
+    const struct schedule_generator generator = schedule_generator_for(&header);
 
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        const struct schedule schedule = schedule_draw(&menu, seed);
-        for (unsigned part = 0; part <= schedule_first(schedule.count); part++) {
-            const struct schedule kept = schedule_part(&schedule, part);
-            assert_survivable(&kept);
+        const struct schedule schedule = schedule_generate(&generator, seed);
+        for (unsigned part = 0; part <= schedule_prefix_mask(schedule.count); part++) {
+            const struct schedule saved = schedule_select(&schedule, part);
+            assert_survivable(&saved);
         }
     }
 }
 
 /* Returns how many drawn faults pass the test. */
-static int count_drawn(struct draw_menu menu, bool (*test)(const struct aimed_fault *)) {
+static int count_drawn(struct schedule_generator generator,
+                       bool (*test)(const struct scheduled_fault *)) {
     int count = 0;
     for (uint64_t seed = 0; seed < SEEDS; seed++) {
-        const struct schedule schedule = schedule_draw(&menu, seed);
+        const struct schedule schedule = schedule_generate(&generator, seed);
         for (int i = 0; i < schedule.count; i++)
             count += test(&schedule.fault[i]);
     }
@@ -127,41 +131,42 @@ static int count_drawn(struct draw_menu menu, bool (*test)(const struct aimed_fa
     return count;
 }
 
-static bool risks_majority(const struct aimed_fault *fault) {
-    return fault->moment != MOMENT_SETTLED || fault_victim(fault) == VICTIM_MOST;
+static bool risks_majority(const struct scheduled_fault *fault) {
+    return fault->trigger != TRIGGER_STABLE || fault_target_class(fault) == TARGET_CLASS_MOST;
 }
 
 TEST(a_system_that_needs_a_bootstrap_keeps_its_majority) {
     struct trace_header header = cluster_of(3, 0);
-    assert_true(count_drawn(draw_menu_of(&header), risks_majority) > 0);
+    assert_true(count_drawn(schedule_generator_for(&header), risks_majority) > 0);
 
     text_copy(system_setup(&header)->actions, sizeof system_setup(&header)->actions,
               "resign bootstrap");
-    assert_int_equal(count_drawn(draw_menu_of(&header), risks_majority), 0);
+    assert_int_equal(count_drawn(schedule_generator_for(&header), risks_majority), 0);
 }
 
-static bool outlasts_partner(const struct aimed_fault *fault) {
-    return fault_overlaps(fault) && fault[-1].form->repair[0] != '\0' &&
+static bool outlasts_partner(const struct scheduled_fault *fault) {
+    return fault_overlaps(fault) && fault[-1].definition->repair[0] != '\0' &&
            fault->length_tenths > fault[-1].length_tenths;
 }
 
-TEST(the_first_of_two_faults_at_once_is_no_shorter_without_the_second) {
+TEST(the_first_of_two_concurrent_faults_is_no_shorter_without_the_second) {
     const struct trace_header header = cluster_of(3, 0);
-    assert_int_equal(count_drawn(draw_menu_of(&header), outlasts_partner), 0);
+    assert_int_equal(count_drawn(schedule_generator_for(&header), outlasts_partner), 0);
 }
 
-TEST(an_empty_menu_gives_an_empty_schedule) {
-    assert_int_equal(schedule_draw(&(struct draw_menu){ &subject_system, .nodes = 3 }, 1).count, 0);
+TEST(a_generator_without_faults_gives_an_empty_schedule) {
+    assert_int_equal(
+        schedule_generate(&(struct schedule_generator){ &subject_system, .nodes = 3 }, 1).count, 0);
 }
 
 /* Does one of the first eight seeds open with these words? */
-static bool opens_with(const struct draw_menu *menu, const char *words) {
+static bool starts_with_fault(const struct schedule_generator *generator, const char *fault_text) {
     const struct trace_header header = cluster_of(3, 0);
     for (uint64_t seed = 1; seed <= 8; seed++) {
-        const struct schedule schedule = schedule_draw(menu, seed);
-        struct text told = text_local(1000);
-        schedule_describe(&schedule, &header, &told);
-        if (text_starts(told.data, text_temp("%s; after the recovery", words)))
+        const struct schedule schedule = schedule_generate(generator, seed);
+        struct text reported = text_local(1000);
+        schedule_describe(&schedule, &header, &reported);
+        if (text_starts_with(reported.data, text_temp("%s; after the recovery", fault_text)))
             return true;
     }
 
@@ -173,50 +178,50 @@ TEST(the_first_seeds_try_each_common_fault_on_the_first_leader_and_on_a_later_on
                                           "`pause leader` for 7.5 s",
                                           "`cut leader next` for 10.5 s" };
     const struct trace_header header = cluster_of(3, 0);
-    struct draw_menu menu = draw_menu_of(&header);
+    struct schedule_generator generator = schedule_generator_for(&header);
     for (size_t i = 0; i < COUNT_OF(common); i++) {
-        assert_true(opens_with(&menu, common[i]));
-        assert_true(
-            opens_with(&menu, text_temp("`resign leader`; after the recovery, %s", common[i])));
+        assert_true(starts_with_fault(&generator, common[i]));
+        assert_true(starts_with_fault(
+            &generator, text_temp("`resign leader`; after the recovery, %s", common[i])));
     }
 
-    menu.targets[0] = 0; /* no more `kill` */
-    assert_false(opens_with(&menu, common[0]));
+    generator.targets[0] = 0; /* no more `kill` */
+    assert_false(starts_with_fault(&generator, common[0]));
 }
 
-TEST(the_first_seeds_of_a_service_also_strike_its_store) {
+TEST(the_first_seeds_of_a_service_also_target_its_store) {
     const struct trace_header header = cluster_of(3, 1);
-    const struct draw_menu menu = draw_menu_of(&header);
+    const struct schedule_generator generator = schedule_generator_for(&header);
 
-    assert_true(opens_with(&menu, "`pause leader` for 7.5 s"));
-    assert_true(opens_with(&menu, "`pause store` for 7.5 s"));
-    assert_true(opens_with(&menu, "`isolate store` for 7.5 s"));
-    assert_true(opens_with(&menu, "`kill store` for 7.5 s"));
+    assert_true(starts_with_fault(&generator, "`pause leader` for 7.5 s"));
+    assert_true(starts_with_fault(&generator, "`pause store` for 7.5 s"));
+    assert_true(starts_with_fault(&generator, "`isolate store` for 7.5 s"));
+    assert_true(starts_with_fault(&generator, "`kill store` for 7.5 s"));
 }
 
 /* ---- the scenario ---- */
 
-TEST(a_fault_that_the_node_may_undo_is_told_with_its_longest_time) {
+TEST(a_fault_that_the_node_may_undo_is_described_with_its_longest_duration) {
     const struct trace_header header = cluster_of(3, 0);
-    const struct schedule one = { 1, { aimed(MOMENT_SETTLED, "server-crash", TARGET_LEADER) } };
-    struct text told = text_local(100);
+    const struct schedule one = { 1, { fault_at(TRIGGER_STABLE, "server-crash", TARGET_LEADER) } };
+    struct text reported = text_local(100);
 
-    schedule_describe(&one, &header, &told);
-    assert_string_equal(told.data, "`crash-server leader` for at most 6.0 s");
+    schedule_describe(&one, &header, &reported);
+    assert_string_equal(reported.data, "`crash-server leader` for at most 6.0 s");
 }
 
 static struct schedule four_faults(void) {
     return (struct schedule){ 4,
-                              { aimed(MOMENT_SETTLED, "resign", TARGET_LEADER),
-                                aimed(MOMENT_SETTLED, "kill", TARGET_LEADER),
-                                aimed(MOMENT_TAKEOVER, "pause", TARGET_LEADER),
-                                aimed(MOMENT_RETURN, "cut-one-way", TARGET_LEADER) } };
+                              { fault_at(TRIGGER_STABLE, "resign", TARGET_LEADER),
+                                fault_at(TRIGGER_STABLE, "kill", TARGET_LEADER),
+                                fault_at(TRIGGER_TAKEOVER, "pause", TARGET_LEADER),
+                                fault_at(TRIGGER_AFTER_REPAIR, "cut-one-way", TARGET_LEADER) } };
 }
 
 TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
     const struct trace_header header = cluster_of(3, 0);
     const struct schedule all = four_faults();
-    const struct schedule episode = schedule_part(&all, schedule_last_episode(&all));
+    const struct schedule episode = schedule_select(&all, schedule_last_episode(&all));
     struct schedule_script script;
 
     schedule_script_write(&episode, &header, &script);
@@ -247,13 +252,13 @@ TEST(an_episode_repairs_all_its_faults_before_it_expects_anything) {
 static unsigned shrink(unsigned needed, int misses, int *waves) {
     const struct schedule schedule = four_faults();
     struct shrinker shrinker;
-    int runs[SHRINKER_PARTS_MAX] = { 0 };
-    shrinker_begin(&shrinker, (struct shrink_task){
-                                  schedule.count, .guess = { { schedule_last_episode(&schedule) } },
-                                  .tries = 2, .tries_empty = needed == 0 });
+    int runs[SHRINKER_CANDIDATES_MAX] = { 0 };
+    shrinker_init(&shrinker, (struct shrink_task){
+                                 schedule.count, .guess = { { schedule_last_episode(&schedule) } },
+                                 .tries = 2, .tries_empty = needed == 0 });
 
     for (*waves = 0; !shrinker_is_done(&shrinker); ++*waves) {
-        struct item_set parts[SHRINKER_PARTS_MAX];
+        struct item_set parts[SHRINKER_CANDIDATES_MAX];
         int count = 0;
         while (shrinker_next(&shrinker, &parts[count]))
             count++;
@@ -261,8 +266,8 @@ static unsigned shrink(unsigned needed, int misses, int *waves) {
         assert_true(count > 0);
         while (count-- > 0) {
             const uint64_t part = parts[count].bits[0];
-            if (shrinker_wants(&shrinker, parts[count]))
-                shrinker_result(&shrinker, parts[count],
+            if (shrinker_can_improve(&shrinker, parts[count]))
+                shrinker_report(&shrinker, parts[count],
                                 (part & needed) == needed && runs[part]++ >= misses);
         }
     }
@@ -272,7 +277,7 @@ static unsigned shrink(unsigned needed, int misses, int *waves) {
 
 TEST(just_the_needed_faults_are_left_even_if_each_first_try_passes) {
     int waves;
-    for (unsigned needed = 0; needed <= schedule_first(4); needed++) {
+    for (unsigned needed = 0; needed <= schedule_prefix_mask(4); needed++) {
         assert_int_equal(shrink(needed, 0, &waves), needed);
         assert_int_equal(shrink(needed, 1, &waves), needed);
     }
@@ -284,9 +289,9 @@ TEST(one_fault_of_the_last_episode_is_found_in_the_time_of_one_run) {
     assert_int_equal(waves, 1);
 }
 
-TEST(a_failure_that_never_comes_again_keeps_its_faults) {
+TEST(a_failure_that_never_reproduces_keeps_its_faults) {
     int waves;
-    assert_int_equal(shrink(1, 100, &waves), schedule_first(4));
+    assert_int_equal(shrink(1, 100, &waves), schedule_prefix_mask(4));
 }
 
 TEST(a_few_needed_items_among_many_take_far_fewer_runs_than_there_are_items) {
@@ -295,9 +300,9 @@ TEST(a_few_needed_items_among_many_take_far_fewer_runs_than_there_are_items) {
     struct item_set part;
     int runs = 0;
 
-    shrinker_begin(&shrinker, (struct shrink_task){ .count = ITEMS_MAX, .tries = 1 });
+    shrinker_init(&shrinker, (struct shrink_task){ .count = ITEMS_MAX, .tries = 1 });
     for (; shrinker_next(&shrinker, &part); runs++)
-        shrinker_result(&shrinker, part, items_have(part, 3) && items_have(part, 148));
+        shrinker_report(&shrinker, part, item_set_has(part, 3) && item_set_has(part, 148));
 
     assert_true(shrinker_is_done(&shrinker));
     assert_memory_equal(&shrinker.best, &needed, sizeof needed);

@@ -19,16 +19,16 @@ static int exit_with(int passed, int others, enum test_total sort) {
 }
 
 TEST(enough_runs_must_pass_and_more_than_had_no_verdict) {
-    assert_int_equal(exit_with(3, 0, TOTAL_CLUSTERS_OPEN), EXIT_INCONCLUSIVE);
-    assert_int_equal(exit_with(4, 3, TOTAL_CLUSTERS_OPEN), EXIT_HOLDS);
-    assert_int_equal(exit_with(4, 4, TOTAL_CLUSTERS_OPEN), EXIT_INCONCLUSIVE);
+    assert_int_equal(exit_with(3, 0, TOTAL_CLUSTERS_INCONCLUSIVE), EXIT_INCONCLUSIVE);
+    assert_int_equal(exit_with(4, 3, TOTAL_CLUSTERS_INCONCLUSIVE), EXIT_PASS);
+    assert_int_equal(exit_with(4, 4, TOTAL_CLUSTERS_INCONCLUSIVE), EXIT_INCONCLUSIVE);
 }
 
-TEST(one_run_that_only_a_busy_machine_has_kept_from_failing_forbids_a_pass) {
-    assert_int_equal(exit_with(99, 1, TOTAL_CLUSTERS_IN_DOUBT), EXIT_INCONCLUSIVE);
+TEST(one_run_that_is_inconclusive_only_because_of_load_prevents_a_pass) {
+    assert_int_equal(exit_with(99, 1, TOTAL_CLUSTERS_OVERLOADED), EXIT_INCONCLUSIVE);
 }
 
 TEST(faults_that_found_no_node_count_neither_way) {
-    assert_int_equal(exit_with(4, 9, TOTAL_CLUSTERS_UNPLAYABLE), EXIT_HOLDS);
-    assert_int_equal(exit_with(0, 9, TOTAL_CLUSTERS_UNPLAYABLE), EXIT_INCONCLUSIVE);
+    assert_int_equal(exit_with(4, 9, TOTAL_CLUSTERS_UNEXECUTABLE), EXIT_PASS);
+    assert_int_equal(exit_with(0, 9, TOTAL_CLUSTERS_UNEXECUTABLE), EXIT_INCONCLUSIVE);
 }

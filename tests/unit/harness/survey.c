@@ -13,7 +13,7 @@
 #include "unit/test.h"
 
 /* How record() changes the run. */
-enum change { AS_IT_WAS = 0, NO_WRITES_OF_B = 1, BUSY = 2, NO_VIOLATION = 4 };
+enum change { UNCHANGED = 0, NO_WRITES_OF_B = 1, BUSY = 2, NO_VIOLATION = 4 };
 
 static void follow(const struct event *event, unsigned changes) {
     const bool is_of_b = system_event_kind(event) == SYSTEM_EVENT_ACKNOWLEDGED && event->node == 1;
@@ -33,10 +33,11 @@ static struct entry *record(int64_t until_us, unsigned changes) {
     assert_int_equal(err, ERR_NONE);
 
     struct system_setup *setup = system_setup(&source.header);
-    text_copy(setup->remedy[REMEDY_LOST_WRITES], REMEDY_BYTES, "see `min-replicas-to-write`");
-    text_copy(setup->remedy[REMEDY_LOST_ON_RESTART], REMEDY_BYTES, "see `appendonly`");
+    text_copy(setup->advice[ADVICE_LOST_WRITES], ADAPTER_ADVICE_BYTES,
+              "see `min-replicas-to-write`");
+    text_copy(setup->advice[ADVICE_LOST_ON_RESTART], ADAPTER_ADVICE_BYTES, "see `appendonly`");
     monitor_init(&monitor, &source.header, NULL);
-    survey_row_begin(
+    survey_row_init(
         &row, (struct survey_plan){ .fault = survey_fault_find("partition", &source.header) });
     row.fault_us = 5600 * US_PER_MS;
     row.repair_us = 14600 * US_PER_MS;
@@ -48,7 +49,7 @@ static struct entry *record(int64_t until_us, unsigned changes) {
         if ((changes & BUSY) != 0 && event.t_us > busy.t_us + US_PER_S) {
             busy.span_from_us = busy.t_us;
             busy.t_us = event.t_us;
-            busy.core_wait_us = (busy.t_us - busy.span_from_us) / 2;
+            busy.cpu_wait_us = (busy.t_us - busy.span_from_us) / 2;
             monitor_replay(&monitor, &busy);
         }
     }
@@ -58,10 +59,10 @@ static struct entry *record(int64_t until_us, unsigned changes) {
     return add_entry("partition");
 }
 
-TEST(the_table_is_followed_by_the_worst_number_and_its_remedy) {
-    record(TIME_NEVER, AS_IT_WAS);
+TEST(the_table_is_followed_by_the_worst_metric_and_its_advice) {
+    record(TIME_NEVER, UNCHANGED);
     add_entry("unplug");
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "It, 3 nodes\n"
                 "  fault      failover  downtime  split brain  lost writes  verdict\n"
                 "  partition     2.5 s     3.3 s       16.3 s    197 (9 s)  FAIL\n"
@@ -69,34 +70,34 @@ TEST(the_table_is_followed_by_the_worst_number_and_its_remedy) {
                 "  (T): The length of the fault. A longer one can lose more: --set fault-time.\n"
                 "FAIL  survey: a partition of 9 s lost 197 acknowledged writes; see "
                 "`min-replicas-to-write`\n");
-    assert_int_equal(told_exit, EXIT_VIOLATED);
+    assert_int_equal(printed_exit, EXIT_VIOLATED);
 }
 
-TEST(a_busy_machine_is_one_line_and_excuses_no_lost_write) {
+TEST(a_busy_machine_is_reported_in_one_line_and_exempts_no_lost_write) {
     record(TIME_NEVER, BUSY);
     add_entry("unplug");
-    const char *text = told(RESULTS_TEXT, FOR_TERMINAL);
+    const char *text = printed(RESULTS_TEXT, FOR_TERMINAL);
     EXPECT_TEXT(text, "[...]2.5 s*    3.3 s*      16.3 s*    197 (9 s)  FAIL\n[...]was busy[...]");
     assert_null(strstr(strstr(text, "busy") + 1, "busy"));
 }
 
 TEST(writes_that_were_not_read_back_are_not_called_safe) {
     record(20 * US_PER_S, NO_VIOLATION);
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]OPEN  survey: with a partition, [...]read[...]");
 }
 
 TEST(json_has_the_summary) {
-    record(TIME_NEVER, AS_IT_WAS);
-    EXPECT_TEXT(told(RESULTS_JSON, FOR_TERMINAL),
+    record(TIME_NEVER, UNCHANGED);
+    EXPECT_TEXT(printed(RESULTS_JSON, FOR_TERMINAL),
                 "[...]\"runs\":[{\"name\":\"partition\",[...]"
                 "\"summary\":{\"failover_us\":2497436,\"downtime_us\":3300381,"
                 "\"split_brain_us\":16308786,\"lost_writes\":197,\"repeated_writes\":0,"
                 "\"machine_busy\":false},[...]");
 }
 
-TEST(two_claims_without_two_writers_get_a_remark) {
-    EXPECT_TEXT(record(TIME_NEVER, NO_WRITES_OF_B)->remarks,
+TEST(two_leader_claims_without_two_writers_get_a_note) {
+    EXPECT_TEXT(record(TIME_NEVER, NO_WRITES_OF_B)->notes,
                 "two nodes claimed to lead for 17.3 s[...]");
 }
 
@@ -105,28 +106,28 @@ TEST(two_claims_without_two_writers_get_a_remark) {
 static void add_runs(const char *line) {
     char name[24], down[8], split[8], lost[8], outcome[8];
     begin_results();
-    results.total[SURVEY_COLUMNS] = (1 << SUMMARY_NUMBERS) - 1;
+    results.total[SURVEY_COLUMNS] = (1 << SUMMARY_METRIC_COUNT) - 1;
     results.total[SURVEY_NAME_COLS] = 12;
 
     for (int length;
          sscanf(line, "%23s %7s %7s %7s %7[a-z]%n", name, down, split, lost, outcome, &length) == 5;
          line += length + (line[length] == ',')) {
         struct entry *entry = results_add(&results, name, name);
-        entry->place.position = results.count;
+        entry->order.position = results.count;
         entry->is_measured = true;
         entry->is_skipped = text_equal(outcome, "skip");
         entry->reason = "no leader came";
         entry->summary.failover_us = US_PER_S;
         entry->summary.downtime_us = atoi(down) * US_PER_S;
-        entry->summary.goes_on[SUMMARY_DOWNTIME] = strchr(down, '+') != NULL;
+        entry->summary.is_ongoing[SUMMARY_DOWNTIME] = strchr(down, '+') != NULL;
         entry->summary.split_brain_us = atoi(split) * US_PER_S;
         entry->summary.lost_writes = atoi(lost);
-        entry->figure[SURVEY_LAST_STEP_US] = entry->figure[SURVEY_FAILED_BY] = SUMMARY_UNMEASURED;
-        entry->exit = text_equal(outcome, "open") ? EXIT_INCONCLUSIVE : EXIT_HOLDS;
+        entry->metric[SURVEY_LAST_STEP_US] = entry->metric[SURVEY_FAILED_BY] = SUMMARY_UNMEASURED;
+        entry->exit = text_equal(outcome, "open") ? EXIT_INCONCLUSIVE : EXIT_PASS;
 
         if (text_equal(outcome, "lost") || text_equal(outcome, "split")) {
             entry->exit = EXIT_VIOLATED;
-            entry->figure[SURVEY_FAILED_BY] =
+            entry->metric[SURVEY_FAILED_BY] =
                 outcome[0] == 'l' ? SUMMARY_LOST_WRITES : SUMMARY_SPLIT_BRAIN;
             entry->advice = outcome[0] == 'l' ? "replicate\n" : "fence\n";
         }
@@ -139,44 +140,44 @@ static void conclude(const char *line, struct text *out) {
     text_addf(out, "%d %s", results.exit, results.reason);
 }
 
-TEST(the_conclusion_tells_of_the_worst_row) {
-    STORY(conclude,
-          "kill 0 0 0 pass, hung-disk 9 0 0 skip => 0 no downtime was seen\n"
-          "kill 3 0 0 pass, unplug 5 0 0 pass => 0 an unplug caused the most downtime, 5.0 s\n"
-          "kill 3 0 0 pass, pause 1 0 0 open => 3 with a pause, no leader came\n"
-          "pause 9 9 0 split, wipe 5 0 7 lost, partition 1 4 60 lost, kill 9 0 0 open => "
-          "1 a partition lost 60 acknowledged writes; replicate\n"
-          /* --max-lost has allowed the loss. */
-          "kill 3 0 9 pass, crash 9 1 9 split, pause 1 2 0 split => "
-          "1 a pause caused 2.0 s of split brain; fence\n");
+TEST(the_conclusion_describes_the_worst_row) {
+    SCRIPT(conclude,
+           "kill 0 0 0 pass, hung-disk 9 0 0 skip => 0 no downtime was seen\n"
+           "kill 3 0 0 pass, unplug 5 0 0 pass => 0 an unplug caused the most downtime, 5.0 s\n"
+           "kill 3 0 0 pass, pause 1 0 0 open => 3 with a pause, no leader came\n"
+           "pause 9 9 0 split, wipe 5 0 7 lost, partition 1 4 60 lost, kill 9 0 0 open => "
+           "1 a partition lost 60 acknowledged writes; replicate\n"
+           /* --max-lost has allowed the loss. */
+           "kill 3 0 9 pass, crash 9 1 9 split, pause 1 2 0 split => "
+           "1 a pause caused 2.0 s of split brain; fence\n");
 }
 
-TEST(each_remedy_is_said_once) {
+TEST(each_piece_of_advice_is_printed_once) {
     add_runs("pause 1 2 0 split, crash 1 1 0 split, kill 1 0 0 open, wipe 1 0 1 lost");
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]FAIL\n- pause: Fence.\n- kill: No leader came.\n"
                 "FAIL  survey: a wipe lost 1 acknowledged write; replicate\n");
 }
 
 TEST(repeated_runs_give_the_median_and_the_worst_and_one_failure_fails_them) {
     add_runs("kill 5 0 0 pass, kill 1+ 0 4 lost, kill 9 0 0 pass");
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...] 9.0 s [...] 0  FAIL\n    worst of 3 [...] 1.0 s+ [...] 4\n[...]"
                 "- kill: 1 of 3 runs failed.\nFAIL[...]");
 }
 
-TEST(a_row_that_lacks_some_of_its_runs_is_printed_at_the_end) {
+TEST(a_row_with_missing_runs_is_printed_at_the_end) {
     add_runs("kill 5 0 0 pass, pause 1 0 0 pass, pause 2 0 0 pass");
     results.total[SURVEY_REPEATS] = 2;
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]verdict\n  pause [...]\n    worst of 2 [...]\n  kill [...]");
 }
 
 TEST(only_verbose_output_has_notes_on_rows_that_pass) {
     for (enum audience audience = FOR_TERMINAL; audience <= FOR_VERBOSE; audience++) {
         add_runs("kill 5 0 0 pass, hung-disk 0 0 0 skip");
-        results.entry[0]->remarks = "3 stale reads\n";
-        EXPECT_TEXT(told(RESULTS_TEXT, audience),
+        results.entry[0]->notes = "3 stale reads\n";
+        EXPECT_TEXT(printed(RESULTS_TEXT, audience),
                     audience == FOR_VERBOSE
                         ? "[...]- kill: 3 stale reads.\n[...]"
                         : "[...]SKIP\n  SKIP: The fault touched nothing.\nPASS[...]");
@@ -185,12 +186,12 @@ TEST(only_verbose_output_has_notes_on_rows_that_pass) {
 
 TEST(a_sum_of_outages_is_called_a_sum) {
     add_runs("kill 5 0 0 pass");
-    results.entry[0]->figure[SURVEY_OUTAGE_US] = 5 * US_PER_S;
-    assert_null(strstr(told(RESULTS_TEXT, FOR_TERMINAL), "sum"));
+    results.entry[0]->metric[SURVEY_OUTAGE_US] = 5 * US_PER_S;
+    assert_null(strstr(printed(RESULTS_TEXT, FOR_TERMINAL), "sum"));
 
     add_runs("kill 5 0 0 pass");
-    results.entry[0]->figure[SURVEY_OUTAGE_US] = 2 * US_PER_S;
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+    results.entry[0]->metric[SURVEY_OUTAGE_US] = 2 * US_PER_S;
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]downtime: The sum[...]5.0 s, a sum of outages of up to 2.0 s\n");
 }
 
@@ -199,7 +200,7 @@ TEST(the_table_of_a_store_has_only_rows_that_affected_it) {
         add_runs("kill 5 0 0 pass, store-kill 1 0 0 pass");
         results.entry[0]->has_store = results.entry[1]->has_store = true;
         results.entry[1]->store.lost_writes = lost;
-        EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+        EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                     lost > 0 ? "[...]the store itself [...] lost writes\n  store-kill [...]"
                              : "[...]PASS\nPASS  survey[...]");
     }
@@ -209,16 +210,16 @@ TEST(the_table_of_a_store_has_only_rows_that_affected_it) {
 static void advise(const char *line, struct text *out) {
     struct server_settings settings = { 0 };
     const int length = (int)strcspn(line, " ");
-    text_format(settings.lines[SOURCE_READ], sizeof settings.lines[0], "A\tb=1\nA\t%.*s\n", length,
-                line);
+    text_format(settings.lines[SOURCE_REPORTED], sizeof settings.lines[0], "A\tb=1\nA\t%.*s\n",
+                length, line);
     server_settings_filter_advice(&settings, line + length + 1, out);
 }
 
 TEST(a_setting_that_is_in_force_is_not_recommended) {
-    STORY(advise, "a=0 set a [a=0|off]; retry => set a; retry\n"
-                  "a=10 set a [a=0|off]; retry => retry\n"
-                  "a=on retry; set a [a!=on] => retry\n"
-                  "aa=on set a [a!=on]; unknown [a=] => set a; unknown\n"
-                  "a=1 one [a=1] [b=1]; two [a=0] [b=1]; three [a=1] [b=0] => one\n"
-                  "a=1 see [mysqld]; see x[a=0]; [=] => see [mysqld]; see x[a=0]; [=]\n");
+    SCRIPT(advise, "a=0 set a [a=0|off]; retry => set a; retry\n"
+                   "a=10 set a [a=0|off]; retry => retry\n"
+                   "a=on retry; set a [a!=on] => retry\n"
+                   "aa=on set a [a!=on]; unknown [a=] => set a; unknown\n"
+                   "a=1 one [a=1] [b=1]; two [a=0] [b=1]; three [a=1] [b=0] => one\n"
+                   "a=1 see [mysqld]; see x[a=0]; [=] => see [mysqld]; see x[a=0]; [=]\n");
 }

@@ -54,7 +54,7 @@ static void become(uint8_t node, const char *role) {
 
 /* Starts a real system whose nodes have these roles, from A on. */
 static void start_cluster(const char *roles) {
-    static const uint8_t ring[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
+    static const uint8_t network_state[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     static struct trace_header header;
     char role[NODES_MAX][EVENT_WORD_BYTES];
     uint8_t nodes = 0;
@@ -62,7 +62,7 @@ static void start_cluster(const char *roles) {
         nodes++;
 
     header = (struct trace_header){ .subject = &subject_system };
-    elect_ring(&header.elect, ring, nodes);
+    elect_set_ring(&header.elect, network_state, nodes);
     header.elect.timers =
         timers_derive(nodes, QUORUM_NONE, &(struct timers){ .vote_timeout_us = 3 * US_PER_S });
     now_us = 0;
@@ -87,18 +87,18 @@ static void links_of(const char *roles, struct text *out) {
     text_add(out, links.count == 0 ? "none" : "");
 }
 
-TEST(ones_own_system_has_every_link_cut) {
+TEST(every_link_of_a_custom_system_is_cut) {
     all_differ = true;
-    STORY(links_of, "follower leader follower follower => BA BD AD BC AC DC\n");
+    SCRIPT(links_of, "follower leader follower follower => BA BD AD BC AC DC\n");
 }
 
 TEST(each_link_that_differs_is_cut_once) {
     all_differ = false;
-    STORY(links_of, "leader follower                            => AB\n"
-                    "leader follower follower                   => AB AC BC\n"
-                    "follower leader follower                   => BA BC AC\n"
-                    "follower follower leader follower follower => CA CE AE\n"
-                    "leader follower witness witness            => AB AC BC\n"
-                    "leader follower follower store             => AB AC BC AD BD CD\n"
-                    "follower follower                          => none\n");
+    SCRIPT(links_of, "leader follower                            => AB\n"
+                     "leader follower follower                   => AB AC BC\n"
+                     "follower leader follower                   => BA BC AC\n"
+                     "follower follower leader follower follower => CA CE AE\n"
+                     "leader follower witness witness            => AB AC BC\n"
+                     "leader follower follower store             => AB AC BC AD BD CD\n"
+                     "follower follower                          => none\n");
 }

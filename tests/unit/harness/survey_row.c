@@ -51,14 +51,14 @@
 #define TICK_US (100 * US_PER_MS)
 enum { FACTS_MAX = 12 };
 
-static uint8_t copies = 3;
+static uint8_t instances = 3;
 static struct trace_header header;
 static const struct entry *entry;
 static int64_t now_us, latency_us, busy_us;
 static struct scenario script;
 static int script_line;
 static bool has_ended;
-static bool touches_nothing, loses_writes;
+static bool has_no_effect, loses_writes;
 
 static int fact_count;
 static struct fact {
@@ -81,7 +81,7 @@ static struct event event_of(enum event_kind kind, uint8_t node) {
     return event;
 }
 
-static struct event own_event_of(enum system_event_kind kind, uint8_t node) {
+static struct event system_event_of(enum system_event_kind kind, uint8_t node) {
     struct event event;
     system_event_make(&event, now_us, kind, node);
     return event;
@@ -89,7 +89,7 @@ static struct event own_event_of(enum system_event_kind kind, uint8_t node) {
 
 /* Returns the time by which facts go.  The row without a fault counts from its start. */
 static int64_t fact_time_us(void) {
-    if (row.plan.fault->survey->course == COURSE_NO_FAULT)
+    if (row.plan.fault->survey->sequence == SEQUENCE_NO_FAULT)
         return time_max(now_us - READY_US, 0);
     return row.fault_us != TIME_NEVER ? now_us - row.fault_us : -TICK_US;
 }
@@ -122,7 +122,7 @@ static void set_role(uint8_t node, const char *role) {
 
     event.role = text_equal(role, "leader") ? ROLE_LEADER : ROLE_FOLLOWER;
     event.term = TERM_NONE;
-    event.silent = true;
+    event.reports_no_leader = true;
     text_copy(event.role_name, sizeof event.role_name, role);
     put(event);
     if (event.role != ROLE_LEADER)
@@ -135,10 +135,10 @@ static void set_role(uint8_t node, const char *role) {
 }
 
 static void print_line(uint8_t node, enum system_event_kind kind, enum work_kind work_kind) {
-    struct event event = own_event_of(kind, node);
+    struct event event = system_event_of(kind, node);
     system_event(&event)->printed_us = now_us;
     system_event(&event)->work_kind = (uint8_t)work_kind;
-    text_copy(event.own_text, sizeof event.own_text,
+    text_copy(event.custom_text, sizeof event.custom_text,
               kind == SYSTEM_EVENT_EXIT ? "READONLY" : "job");
     if (header_is_scheduled(&header))
         text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d",
@@ -156,15 +156,15 @@ static bool is_job_due(void) {
     return every_us == 0 || now_us % every_us == US_PER_S;
 }
 
-static void run_copy(uint8_t node) {
+static void run_instance(uint8_t node) {
     const struct work *work = &system_state(&monitor.state)->work;
     const bool waits = fact_now(node, "waits") != NULL;
     const bool limps = fact_now(node, "limps") != NULL && now_us / TICK_US % 20 == 0;
     const bool works = (node == 0 && fact_time_us() < 0) || fact_now(node, "works") != NULL ||
                        limps || fact_now(node, "succeeds") != NULL;
     if (works && is_job_due() && fact_now(node, "skips") == NULL)
-        print_line(node, SYSTEM_EVENT_WORK, work->is_belief ? WORK_BEGINS : WORK_PIECE);
-    if (node == 0 && work->is_belief && fact_time_us() < 0 && set_has(work->lock[0].open, 0) &&
+        print_line(node, SYSTEM_EVENT_WORK, work->uses_begin_end ? WORK_BEGINS : WORK_PIECE);
+    if (node == 0 && work->uses_begin_end && fact_time_us() < 0 && set_has(work->lock[0].open, 0) &&
         !is_job_due())
         print_line(node, SYSTEM_EVENT_WORK, WORK_ENDS);
     if (fact_now(node, "ticks") != NULL && now_us / TICK_US % 200 < 2)
@@ -174,9 +174,9 @@ static void run_copy(uint8_t node) {
     if (begins_now(node, "exits"))
         print_line(node, SYSTEM_EVENT_EXIT, WORK_PIECE);
 
-    if (waits != (work->copy[node].unanswered_us != TIME_NEVER)) {
-        struct event event = own_event_of(SYSTEM_EVENT_UNANSWERED, node);
-        event.ended = !waits;
+    if (waits != (work->instance[node].store_wait_since_us != TIME_NEVER)) {
+        struct event event = system_event_of(SYSTEM_EVENT_STORE_WAIT, node);
+        event.has_exited = !waits;
         event.span_from_us = now_us;
         put(event);
     }
@@ -192,7 +192,7 @@ static void run_copy(uint8_t node) {
 
 static void run_store(uint8_t node) {
     const bool leads = fact_now(node, "leads") != NULL ||
-                       (node == copies && monitor.state.node[node].revived_us == TIME_PAST);
+                       (node == instances && monitor.state.node[node].revived_us == TIME_PAST);
     if (fact_now(node, "starts") != NULL)
         set_role(node, ROLE_NAME_STARTING);
     else
@@ -204,13 +204,13 @@ static void run_client(uint8_t client) {
     if (fact_time_us() >= 0 && fact_now(client, "writes") == NULL && !limps)
         return;
 
-    struct event event = own_event_of(SYSTEM_EVENT_SERVED, node_of_client(client));
+    struct event event = system_event_of(SYSTEM_EVENT_SERVED, node_of_client(client));
     event.span_from_us = event.span_until_us = now_us;
     system_event(&event)->write_count = 1;
-    system_event(&event)->asked_us = now_us - latency_us;
+    system_event(&event)->requested_us = now_us - latency_us;
     put(event);
 
-    event.own_info = &system_events[SYSTEM_EVENT_ACKNOWLEDGED];
+    event.custom_info = &system_events[SYSTEM_EVENT_ACKNOWLEDGED];
     put(event);
 }
 
@@ -223,38 +223,38 @@ static void run_member(uint8_t node) {
         set_role(node, fact_now(node, "syncs") != NULL ? "syncing" : "follower");
 
     const bool differs = fact_now(node, "differs") != NULL;
-    struct event event = own_event_of(SYSTEM_EVENT_COMPARED, node);
+    struct event event = system_event_of(SYSTEM_EVENT_COMPARED, node);
     system_event(&event)->comparison_result = differs ? COMPARISON_DIFFERENT : COMPARISON_EQUAL;
     system_event(&event)->write_count = 9;
     system_event(&event)->missing_count = differs ? 4 : 0;
     if (system_state(&monitor.state)->health.requested_us > 0)
         put(event);
 
-    system_state(&monitor.state)->node[node].is_acting = fact_now(node, "acts") != NULL;
+    system_state(&monitor.state)->node[node].has_running_action = fact_now(node, "acts") != NULL;
     row.impacts.count[IMPACT_ACTIONS_DONE] += begins_now(node, "resigned");
     run_client(node);
 }
 
-static void carry_out(const struct command *command) {
+static void execute(const struct command *command) {
     struct event event = event_of(EVENT_COMMAND, NODE_NONE);
     event.command = *command;
     put(event);
 
-    event = own_event_of(SYSTEM_EVENT_IMPACT, 0);
-    system_event(&event)->impact = (uint8_t)row.plan.fault->survey->proof;
-    system_event(&event)->impact_count = touches_nothing ? 0 : 1;
-    if (row.plan.fault->survey->proof > IMPACT_DISKS_WIPED && command_disturbs(command))
+    event = system_event_of(SYSTEM_EVENT_IMPACT, 0);
+    system_event(&event)->impact = (uint8_t)row.plan.fault->survey->expected_impact;
+    system_event(&event)->impact_count = has_no_effect ? 0 : 1;
+    if (row.plan.fault->survey->expected_impact > IMPACT_DISKS_WIPED && command_disturbs(command))
         put(event);
 
     for (uint8_t i = 0; i < header.elect.nodes; i++) {
         const struct state_node *node = &monitor.state.node[i];
-        if (!set_has(command->who, i))
+        if (!set_has(command->nodes, i))
             continue;
 
         if (system_command_kind(command) == SYSTEM_COMMAND_CALL) {
-            event = own_event_of(SYSTEM_EVENT_ACTION, i);
+            event = system_event_of(SYSTEM_EVENT_ACTION, i);
             system_event(&event)->action_stage = ACTION_DONE;
-            text_copy(event.own_name, sizeof event.own_name, action_of(command));
+            text_copy(event.custom_name, sizeof event.custom_name, command_action(command));
             put(event);
         }
 
@@ -286,11 +286,11 @@ static bool run_script(void) {
         if (statement->kind == STATEMENT_WAIT)
             continue;
 
-        const struct who_context who = who_context_now(&monitor.state, leader);
-        const int count = statement_commands(statement, &who, commands);
+        const struct selector_context node_word = selector_context_current(&monitor.state, leader);
+        const int count = statement_commands(statement, &node_word, commands);
         assert_true(count > 0);
         for (int i = 0; i < count; i++)
-            carry_out(&commands[i]);
+            execute(&commands[i]);
     }
 
     return true;
@@ -306,7 +306,7 @@ static void advance_row(void) {
 
         has_ended = action.kind == SURVEY_END;
         if (action.kind == SURVEY_COMPARE)
-            carry_out(&compare);
+            execute(&compare);
         if (action.kind == SURVEY_REPORT && row.phase[action.phase].result == PHASE_FAILED)
             put(event_of(EVENT_EXPECT, NODE_NONE));
         if (action.kind == SURVEY_RUN) {
@@ -317,7 +317,7 @@ static void advance_row(void) {
 }
 
 static void tick(void) {
-    const struct node_set awake = state_awake(&monitor.state);
+    const struct node_set awake = state_running(&monitor.state);
     for (uint8_t i = 0; i < header.elect.nodes; i++) {
         const bool is_asked_to_stop = monitor.state.node[i].stop_cause == STOP_SHUTDOWN;
         if (set_has(awake, i) && is_asked_to_stop && fact_now(i, "lingers") == NULL)
@@ -325,21 +325,21 @@ static void tick(void) {
         else if (set_has(awake, i) && header.subject == &subject_system)
             run_member(i);
         else if (set_has(awake, i))
-            (i < copies ? run_copy : run_store)(i);
+            (i < instances ? run_instance : run_store)(i);
     }
 
-    if (system_setup(&header)->has_outside_client)
-        run_client(CLIENT_OUTSIDE);
+    if (system_setup(&header)->has_external_client)
+        run_client(CLIENT_EXTERNAL);
     if (now_us == READY_US)
         put(event_of(EVENT_READY, NODE_NONE));
     if (busy_us > 0 && now_us % US_PER_S == 0) {
         struct event event = event_of(EVENT_BUSY, NODE_NONE);
         event.span_from_us = now_us - US_PER_S;
-        event.core_wait_us = busy_us;
+        event.cpu_wait_us = busy_us;
         put(event);
     }
 
-    (void)monitor_time(&monitor, now_us);
+    (void)monitor_check_deadlines(&monitor, now_us);
     if (now_us >= READY_US)
         advance_row();
 }
@@ -354,7 +354,7 @@ static void read_setting(const char *word, int64_t us) {
         int64_t *us;
     } settings[] = {
         { "for", &row.plan.fault_time_us },
-        { "patience", &system_setup(&header)->given_patience_us },
+        { "patience", &system_setup(&header)->configured_wait_timeout_us },
         { "max-downtime", &header.max_downtime_us },
         { "every", &system_setup(&header)->every_us },
         { "lease", &system_setup(&header)->lease_us },
@@ -366,11 +366,11 @@ static void read_setting(const char *word, int64_t us) {
     if (text_equal(word, "belief"))
         system_setup(&header)->works[0] = '\0';
     loses_writes |= text_equal(word, "loses");
-    system_setup(&header)->has_outside_client &= !text_equal(word, "inside");
+    system_setup(&header)->has_external_client &= !text_equal(word, "inside");
     system_setup(&header)->is_failover_assumed |= text_equal(word, "assumed");
     if (text_equal(word, "operator"))
         text_copy(system_setup(&header)->procedures, ACTION_LIST_BYTES, "wipe=clone kill=rejoin");
-    touches_nothing |= text_equal(word, "void");
+    has_no_effect |= text_equal(word, "void");
     for (size_t i = 0; i < COUNT_OF(settings); i++) {
         if (text_equal(word, settings[i].word))
             *settings[i].us = time_max(us, OVERLAP_ANY_US);
@@ -379,7 +379,7 @@ static void read_setting(const char *word, int64_t us) {
 
 static void read_facts(const char *at) {
     busy_us = latency_us = 0;
-    for (fact_count = 0, loses_writes = touches_nothing = false; *at != '\0';
+    for (fact_count = 0, loses_writes = has_no_effect = false; *at != '\0';
          at += strcspn(at, ",")) {
         char first[16] = "", second[16] = "", times[16] = "";
         at++;
@@ -404,7 +404,7 @@ static void begin_survey(uint8_t store_nodes) {
     header = (struct trace_header){
         .engine = ENGINE_THREADS,
         .subject = &subject_service,
-        .elect = { .nodes = copies + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
+        .elect = { .nodes = instances + store_nodes, .timers.vote_timeout_us = 10 * US_PER_S },
         .programs = { .command = "./service", .overlap_us = WORK_OVERLAP_US }
     };
     *system_setup(&header) = (struct system_setup){ .works = "job",
@@ -422,32 +422,32 @@ static void begin_database(void) {
     header.programs.overlap_us = 0;
     *system_setup(&header) = (struct system_setup){ .system = "Database",
                                                     .has_clients = true,
-                                                    .has_outside_client = true,
+                                                    .has_external_client = true,
                                                     .failover_us = 4 * US_PER_S };
 }
 
 static void end_run(void) {
-    struct event read = own_event_of(SYSTEM_EVENT_READ, NODE_NONE);
+    struct event read = system_event_of(SYSTEM_EVENT_READ, NODE_NONE);
     system_event(&read)->checked_until_us = now_us;
     if (system_setup(&header)->has_clients) {
         const struct command command = system_command_make(SYSTEM_COMMAND_READ);
-        carry_out(&command);
+        execute(&command);
         put(read);
     }
 
-    if (survey_row_missed_phase(&row) != SURVEY_PHASES && monitor.verdict.exit == EXIT_HOLDS)
-        carry_out(
-            &(struct command){ .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP, .note = "-" });
+    if (survey_row_missed_phase(&row) != SURVEY_PHASES && monitor.verdict.exit == EXIT_PASS)
+        execute(&(struct command){ .kind = COMMAND_NOTE, .note_kind = NOTE_GAVE_UP, .note = "-" });
     survey_statements_parse(row.script, &script);
 }
 
 /* Adds a row to the survey, and runs it. */
 static void run_row(const char *line) {
     const int length = (int)strcspn(line, ":");
-    const struct fault_form *fault = survey_fault_find(text_temp("%.*s", length, line), &header);
+    const struct fault_template *fault =
+        survey_fault_find(text_temp("%.*s", length, line), &header);
     assert_non_null(fault);
     read_facts(line + length);
-    survey_row_begin(&row, (struct survey_plan){ fault, row.plan.fault_time_us });
+    survey_row_init(&row, (struct survey_plan){ fault, row.plan.fault_time_us });
     row.link.end[1].node = 1;
 
     struct system_setup *setup = system_setup(&header);
@@ -477,14 +477,15 @@ static void run_row(const char *line) {
 
 /* A line that begins with "db " is about a database. */
 static void run_alone(const char *line) {
-    if (text_starts(line, "db ")) {
+    if (text_starts_with(line, "db ")) {
         begin_database();
         run_row(line + strlen("db "));
         return;
     }
 
-    begin_survey(text_starts(line, "store-failover") || text_starts(line, "store-partition") ? 3
-                                                                                             : 1);
+    begin_survey(
+        text_starts_with(line, "store-failover") || text_starts_with(line, "store-partition") ? 3
+                                                                                              : 1);
     run_row(line);
 }
 
@@ -499,50 +500,51 @@ static void lengths(const char *line, struct text *out) {
 /* The output is the row of the table. */
 static void cells(const char *line, struct text *out) {
     run_alone(line);
-    for (enum summary_number number = 0; number < SUMMARY_TIMES; number++)
+    for (enum summary_metric number = 0; number < SUMMARY_TIME_METRIC_COUNT; number++)
         text_addf(out, "%s | ", summary_cell(&entry->summary, number).data);
 
-    if (entry->figure[SURVEY_LAST_STEP_US] >= 0)
-        text_addf(out, "%s | ", summary_time(entry->figure[SURVEY_LAST_STEP_US]).data);
+    if (entry->metric[SURVEY_LAST_STEP_US] >= 0)
+        text_addf(out, "%s | ", summary_time(entry->metric[SURVEY_LAST_STEP_US]).data);
     text_add(out, entry_verdict_word(entry));
 }
 
 /* The output is the verdict, the reason of a failure, the remarks, and after ">" each remedy. */
-static void says(const char *line, struct text *out) {
+static void describe_result(const char *line, struct text *out) {
     run_alone(line);
     text_add(out, entry_verdict_word(entry));
-    if (entry->exit != EXIT_HOLDS)
+    if (entry->exit != EXIT_PASS)
         text_addf(out, ": %s", entry->reason);
 
-    struct text words = text_local(1000);
-    for (const char *at = entry->remarks; results_next_line(&at, &words);)
-        text_addf(out, "; %s", words.data);
-    for (const char *at = entry->advice; results_next_line(&at, &words);)
-        text_addf(out, " > %s", words.data);
+    struct text tokens_of_line = text_local(1000);
+    for (const char *at = entry->notes; results_next_line(&at, &tokens_of_line);)
+        text_addf(out, "; %s", tokens_of_line.data);
+    for (const char *at = entry->advice; results_next_line(&at, &tokens_of_line);)
+        text_addf(out, " > %s", tokens_of_line.data);
 }
 
 /* ---- the four phases ---- */
 
 TEST(a_row_passes_only_if_clients_are_served_while_the_fault_lasts) {
-    STORY(says, "db kill: B leads 2, K writes 2 => PASS\n"
-                "db kill: A leads 47, K writes 47 => FAIL: no node took over within 46.0 s, and "
-                "the outside client was not served\n"
-                "db kill: B leads 2, K writes 47 => FAIL: B led, but after 46.0 s [...]\n"
-                "db kill: B leads 2, K writes 2..4, K writes 47 => FAIL: [...]\n"
-                "db kill: B leads 2, K limps 2, K writes 60 => FAIL: [...]\n"
-                "db kill: B leads 2, K limps 2, latency 4 => PASS[...]\n");
+    SCRIPT(describe_result,
+           "db kill: B leads 2, K writes 2 => PASS\n"
+           "db kill: A leads 47, K writes 47 => FAIL: no node took over within 46.0 s, and "
+           "the outside client was not served\n"
+           "db kill: B leads 2, K writes 47 => FAIL: B led, but after 46.0 s [...]\n"
+           "db kill: B leads 2, K writes 2..4, K writes 47 => FAIL: [...]\n"
+           "db kill: B leads 2, K limps 2, K writes 60 => FAIL: [...]\n"
+           "db kill: B leads 2, K limps 2, latency 4 => PASS[...]\n");
 }
 
-TEST(a_client_beside_an_isolated_leader_is_no_evidence) {
-    STORY(says,
-          "db partition: A leads 0, A writes 0, K writes 47 => FAIL: no node took over [...]\n"
-          "db partition: inside, A leads 0, A writes 0 => FAIL: [...] no client was served\n"
-          "db partition: inside, B leads 2, C writes 2 => PASS\n");
+TEST(a_client_on_an_isolated_leader_is_no_evidence) {
+    SCRIPT(describe_result,
+           "db partition: A leads 0, A writes 0, K writes 47 => FAIL: no node took over [...]\n"
+           "db partition: inside, A leads 0, A writes 0 => FAIL: [...] no client was served\n"
+           "db partition: inside, B leads 2, C writes 2 => PASS\n");
 }
 
-TEST(the_same_leader_may_go_on_serving_but_late_harm_is_seen) {
-    STORY(
-        says,
+TEST(the_same_leader_may_keep_serving_but_a_late_impact_is_detected) {
+    SCRIPT(
+        describe_result,
         "db reset: A leads 0, K writes 0 => PASS\n"
         "db reset: A leads 0, K writes 0..6 => FAIL: no node took over [...]\n"
         "db reset: A leads 0, K writes 0..6, K writes 50 => PASS\n"
@@ -551,42 +553,46 @@ TEST(the_same_leader_may_go_on_serving_but_late_harm_is_seen) {
 }
 
 TEST(a_slow_switchover_is_waited_for) {
-    STORY(says, "db switchover: void, A acts 0..30, A resigned 31, B leads 9, K writes 0 => PASS\n"
-                "db switchover: void, A acts 0..30, A leads 0, K writes 0 => SKIP\n");
+    SCRIPT(describe_result,
+           "db switchover: void, A acts 0..30, A resigned 31, B leads 9, K writes 0 => PASS\n"
+           "db switchover: void, A acts 0..30, A leads 0, K writes 0 => SKIP\n");
 }
 
 TEST(an_outage_that_only_the_repair_ended_is_a_lower_bound) {
-    STORY(cells, "db kill: B leads 2, K writes 2 => 2.0 s | 2.0 s | 0 | PASS\n"
-                 "db kill: B leads 47, K writes 47 => >46.0 s | >47.0 s | 0 | FAIL\n"
-                 "db kill-all: B leads 9, K writes 9 => >8.0 s | >9.0 s | 0 | PASS\n");
-    EXPECT_TEXT(told(RESULTS_JSON, FOR_TERMINAL),
+    SCRIPT(cells, "db kill: B leads 2, K writes 2 => 2.0 s | 2.0 s | 0 | PASS\n"
+                  "db kill: B leads 47, K writes 47 => >46.0 s | >47.0 s | 0 | FAIL\n"
+                  "db kill-all: B leads 9, K writes 9 => >8.0 s | >9.0 s | 0 | PASS\n");
+    EXPECT_TEXT(printed(RESULTS_JSON, FOR_TERMINAL),
                 "[...]\"failover_us\":null,[...]\"downtime_is_lower_bound\":true[...]");
 }
 
 TEST(a_member_that_does_not_recover_is_named) {
-    STORY(says, "db kill: B leads 2, K writes 2, A syncs 0..30 => PASS\n"
-                "db kill: B leads 2, K writes 2, A differs 0..30 => PASS\n"
-                "db kill: B leads 2, K writes 2, A syncs 0 => FAIL: the steady state did not "
-                "return within [...]: A is syncing\n"
-                "db kill: B leads 2, K writes 2, C differs 0 => FAIL: [...]: C lacks 4 of the "
-                "leader's 9 writes\n"
-                "db kill-all: => FAIL: the steady state did not return [...]\n"
-                "db rolling-restart: A leads 0, K writes 0 => PASS\n"
-                "db rolling-restart: A leads 0, K writes 0, B lingers 0 => FAIL: B did not shut "
-                "down within 46.0 s\n");
+    SCRIPT(describe_result,
+           "db kill: B leads 2, K writes 2, A syncs 0..30 => PASS\n"
+           "db kill: B leads 2, K writes 2, A differs 0..30 => PASS\n"
+           "db kill: B leads 2, K writes 2, A syncs 0 => FAIL: the steady state did not "
+           "return within [...]: A is syncing\n"
+           "db kill: B leads 2, K writes 2, C differs 0 => FAIL: [...]: C lacks 4 of the "
+           "leader's 9 writes\n"
+           "db kill-all: => FAIL: the steady state did not return [...]\n"
+           "db rolling-restart: A leads 0, K writes 0 => PASS\n"
+           "db rolling-restart: A leads 0, K writes 0, B lingers 0 => FAIL: B did not shut "
+           "down within 46.0 s\n");
 }
 
 TEST(no_fault_is_injected_without_a_baseline) {
-    STORY(says,
-          "kill: B works -1 => FAIL: split brain of A and B[...]\n"
-          "db kill: C differs -1 => FAIL: there was no steady state within [...]: C lacks [...]\n");
+    SCRIPT(
+        describe_result,
+        "kill: B works -1 => FAIL: split brain of A and B[...]\n"
+        "db kill: C differs -1 => FAIL: there was no steady state within [...]: C lacks [...]\n");
     assert_true(row.fault_us == TIME_NEVER);
 }
 
 TEST(an_operator_procedure_runs_only_for_its_fault_and_is_reported) {
-    STORY(says, "db pause: operator, B leads 2, K writes 2 => PASS\n"
-                "db kill: operator, B leads 2, K writes 2 => PASS; as part of the repair, the "
-                "operator procedure `rejoin` ran on A\n");
+    SCRIPT(describe_result,
+           "db pause: operator, B leads 2, K writes 2 => PASS\n"
+           "db kill: operator, B leads 2, K writes 2 => PASS; as part of the repair, the "
+           "operator procedure `rejoin` ran on A\n");
     EXPECT_TEXT(row.script, "[...] kill leader\n[...] expect served within 52s\n+0ms revive "
                             "all\n+0ms call rejoin old-leader\n+0ms expect steady [...]");
 }
@@ -601,7 +607,7 @@ TEST(the_evidence_is_in_the_details_and_in_json) {
         "failover passed: served for 3.0 s in a row; B led\n"
         "recovery passed: served [...]");
     EXPECT_TEXT(
-        told(RESULTS_JSON, FOR_TERMINAL),
+        printed(RESULTS_JSON, FOR_TERMINAL),
         "[...]\"failover\":{\"result\":\"passed\",[...]"
         "\"served_us\":3000000,\"old_leader\":\"A\",\"new_leader\":\"B\"},\"recovery\":[...]"
         "\"C\":{\"check\":\"local-read\",\"compared\":9,\"missing\":0,\"extra\":0}[...]");
@@ -609,7 +615,7 @@ TEST(the_evidence_is_in_the_details_and_in_json) {
 
 /* No other test can afford a whole survey. */
 TEST(no_row_passes_if_nothing_works_after_its_fault) {
-    const struct fault_form *fault;
+    const struct fault_template *fault;
     for (int i = 0; (fault = survey_fault_at(i)) != NULL; i++) {
         if (fault->survey->scope == FOR_SYSTEM)
             begin_database();
@@ -619,233 +625,243 @@ TEST(no_row_passes_if_nothing_works_after_its_fault) {
             text_copy(system_setup(&header)->actions, ACTION_LIST_BYTES, VERB_UPGRADE);
 
         run_row(text_temp("%s: A works 0..1", fault->name));
-        assert_int_not_equal(entry->exit, EXIT_HOLDS);
+        assert_int_not_equal(entry->exit, EXIT_PASS);
     }
 }
 
 /* ---- deadlines ---- */
 
 TEST(a_missed_deadline_fails_only_if_it_is_not_a_guess) {
-    STORY(says, "kill: B works 90, C succeeds 90 => OPEN: no copy took over within 70.0 s[...] "
-                "--lease DUR[...]\n"
-                "kill: lease 90, B works 90, C succeeds 90 => PASS\n"
-                "kill: lease 5, B works 90 => FAIL: no copy took over within 50.0 s[...]\n"
-                "kill: patience 20, B works 90 => FAIL: no copy took over within 20.0 s[...]\n"
-                "kill: patience 20, B works 19, C succeeds 1 => PASS\n"
-                "db kill: assumed, B leads 50, K writes 50 => OPEN: [...] --set failover=DUR\n");
+    SCRIPT(describe_result,
+           "kill: B works 90, C succeeds 90 => OPEN: no copy took over within 70.0 s[...] "
+           "--lease DUR[...]\n"
+           "kill: lease 90, B works 90, C succeeds 90 => PASS\n"
+           "kill: lease 5, B works 90 => FAIL: no copy took over within 50.0 s[...]\n"
+           "kill: patience 20, B works 90 => FAIL: no copy took over within 20.0 s[...]\n"
+           "kill: patience 20, B works 19, C succeeds 1 => PASS\n"
+           "db kill: assumed, B leads 50, K writes 50 => OPEN: [...] --set failover=DUR\n");
 }
 
 TEST(load_extends_a_deadline_by_the_measured_wait) {
-    STORY(
-        says,
+    SCRIPT(
+        describe_result,
         "db kill: busy 0.5, B leads 85, K writes 85 => PASS\n"
         "db kill: busy 0.5, B leads 95, K writes 95 => FAIL: no node took over within 91.5 s[...]\n"
         "db kill: busy 0.9, B leads 190, K writes 190 => OPEN: [...] waiting for a core [...] "
         "--set patience=DUR\n");
 }
 
-TEST(load_excuses_a_member_that_is_syncing_but_not_one_that_stays_different) {
-    STORY(says, "db kill: busy 0.6, B leads 2, K writes 2, A syncs 0..99, A differs 0..99 => PASS\n"
-                "db kill: busy 0.6, B leads 2, K writes 2, A differs 0..99 => FAIL: [...]\n");
+TEST(load_exempts_a_member_that_is_syncing_but_not_one_that_stays_different) {
+    SCRIPT(describe_result,
+           "db kill: busy 0.6, B leads 2, K writes 2, A syncs 0..99, A differs 0..99 => PASS\n"
+           "db kill: busy 0.6, B leads 2, K writes 2, A differs 0..99 => FAIL: [...]\n");
 }
 
-TEST(load_excuses_neither_an_exit_nor_errors_while_others_are_served) {
-    STORY(
-        says,
+TEST(load_exempts_neither_an_exit_nor_errors_while_others_are_served) {
+    SCRIPT(
+        describe_result,
         "db kill: busy 0.9, B leads 2, K writes 2, A died 0 => FAIL: [...] A's server has exited\n"
         "db kill: busy 0.9, B leads 2, B writes 2, K writes 60 => FAIL: [...] 46.0 s [...]\n");
 }
 
 /* ---- how long ---- */
 
-TEST(a_fault_of_the_holder_lasts_until_another_copy_has_worked_for_a_while) {
-    STORY(lengths, "partition: B works 5, C succeeds 5   => 9 4 9\n"
-                   "partition: B works 60, C succeeds 60 => 64 4 64\n"
-                   "partition: for 20, B works 5, C succeeds 5 => 20 4 9\n"
-                   "crash: lease 20, B works 1, C succeeds 1 => 20 4 5\n"
-                   "partition: overlap 30, B works 5, A limps 0..8, C succeeds 5 => 137 [...]\n");
+TEST(a_fault_of_the_holder_lasts_until_another_instance_has_worked_for_a_while) {
+    SCRIPT(lengths, "partition: B works 5, C succeeds 5   => 9 4 9\n"
+                    "partition: B works 60, C succeeds 60 => 64 4 64\n"
+                    "partition: for 20, B works 5, C succeeds 5 => 20 4 9\n"
+                    "crash: lease 20, B works 1, C succeeds 1 => 20 4 5\n"
+                    "partition: overlap 30, B works 5, A limps 0..8, C succeeds 5 => 137 [...]\n");
 }
 
 TEST(the_other_faults_outlast_the_lease) {
-    STORY(lengths, "store-pause: A works 0, B succeeds 5 => 16 16 9\n"
-                   "store-pause: lease 5, A works 0, B succeeds 5 => 10 10 9\n"
-                   "store-kill: lease 60, A works 0, B succeeds 5 => 79 79 9\n"
-                   "reset: lease 5, A works 0, B succeeds 5 => 10 4 9\n"
-                   "store-restart: lease 5, D starts 0..8, A works 0, B succeeds 5 => 0 18 9\n"
-                   "store-failover: lease 5, E leads 30, A works 0, B succeeds 5 => 40 4 9\n");
+    SCRIPT(lengths, "store-pause: A works 0, B succeeds 5 => 16 16 9\n"
+                    "store-pause: lease 5, A works 0, B succeeds 5 => 10 10 9\n"
+                    "store-kill: lease 60, A works 0, B succeeds 5 => 79 79 9\n"
+                    "reset: lease 5, A works 0, B succeeds 5 => 10 4 9\n"
+                    "store-restart: lease 5, D starts 0..8, A works 0, B succeeds 5 => 0 18 9\n"
+                    "store-failover: lease 5, E leads 30, A works 0, B succeeds 5 => 40 4 9\n");
 }
 
 TEST(a_store_gets_the_time_to_shut_down_gracefully) {
-    STORY(says, "store-restart: D lingers 0..4, A works 0, B succeeds 5 => PASS\n"
-                "store-restart: D lingers 0, A works 0, B succeeds 5 => PASS; the shutdown of D "
-                "took over 30.0 s, and was ended by force\n");
+    SCRIPT(describe_result,
+           "store-restart: D lingers 0..4, A works 0, B succeeds 5 => PASS\n"
+           "store-restart: D lingers 0, A works 0, B succeeds 5 => PASS; the shutdown of D "
+           "took over 30.0 s, and was ended by force\n");
 }
 
-TEST(a_fault_that_touched_nothing_is_skipped_unless_the_service_fails) {
-    STORY(says, "reset: void, A works 0, B works 5 => FAIL: [...]\n"
-                "reset: void, A works 0, B succeeds 5 => SKIP\n");
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+TEST(a_fault_without_effect_is_skipped_unless_the_service_fails) {
+    SCRIPT(describe_result, "reset: void, A works 0, B works 5 => FAIL: [...]\n"
+                            "reset: void, A works 0, B succeeds 5 => SKIP\n");
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]  SKIP: The fault touched nothing.\n[...]OPEN  "
                 "survey: nothing was tested\n");
 }
 
-TEST(the_last_step_waits_until_no_copy_waits_for_tcp) {
-    STORY(lengths,
-          "standby-partition: lease 5, A works 0, B waits 0..13, B succeeds 5 => 10 6 9\n");
+TEST(the_last_step_waits_until_no_instance_waits_for_tcp) {
+    SCRIPT(lengths,
+           "standby-partition: lease 5, A works 0, B waits 0..13, B succeeds 5 => 10 6 9\n");
 }
 
-TEST(a_copy_in_a_crash_loop_has_not_recovered_unless_all_standbys_exit) {
-    STORY(says,
-          "kill: lease 5, B works 5, A loops 0, C succeeds 1 => FAIL: [...]: A keeps exiting[...]\n"
-          "kill: lease 5, B works 5, A loops 0, C loops 0, C succeeds 1 => PASS\n");
+TEST(an_instance_in_a_crash_loop_has_not_recovered_unless_all_standbys_exit) {
+    SCRIPT(
+        describe_result,
+        "kill: lease 5, B works 5, A loops 0, C succeeds 1 => FAIL: [...]: A keeps exiting[...]\n"
+        "kill: lease 5, B works 5, A loops 0, C loops 0, C succeeds 1 => PASS\n");
 }
 
 /* ---- the table ---- */
 
 TEST(the_last_step_has_its_own_column) {
-    STORY(cells, "kill: B works 5, C succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
-                 "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
-                 "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 0 | 5.0 s | FAIL\n"
-                 "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
+    SCRIPT(cells, "kill: B works 5, C succeeds 20 => 5.0 s | 5.0 s | 0 | 20.0 s | PASS\n"
+                  "reset: lease 5, A works 0 => none | 0 | 0 | FAIL\n"
+                  "reset: A works 0, B succeeds 5, C succeeds 7 => none | 0 | 0 | 5.0 s | FAIL\n"
+                  "partition: A works 0, B works 5 => 5.0 s | 0 | 20.9 s+ | FAIL\n");
 }
 
 /* ---- the sentences ---- */
 
-TEST(a_split_brain_gets_the_remedy_that_fits_what_was_seen) {
-    STORY(says,
-          "partition: A works 0, B works 5 => FAIL: A went on working for 20.9 s after B had begun "
-          "to work; A never noticed that it had lost the lock, or ignored it > check the lock "
-          "before each batch, and stop working when that fails\n"
+TEST(a_split_brain_gets_advice_that_matches_the_observations) {
+    SCRIPT(
+        describe_result,
+        "partition: A works 0, B works 5 => FAIL: A went on working for 20.9 s after B had begun "
+        "to work; A never noticed that it had lost the lock, or ignored it > check the lock "
+        "before each batch, and stop working when that fails\n"
 
-          "partition: A works 0..20, A waits 0..20, B works 5, C succeeds 5 => FAIL: A went on "
-          "working for 15.0 s after B had begun to work; A waited 20.0 s for an answer from the "
-          "store > give the client a timeout below the lease, counting the time between two "
-          "renewals, and stop working when one fails\n"
+        "partition: A works 0..20, A waits 0..20, B works 5, C succeeds 5 => FAIL: A went on "
+        "working for 15.0 s after B had begun to work; A waited 20.0 s for an answer from the "
+        "store > give the client a timeout below the lease, counting the time between two "
+        "renewals, and stop working when one fails\n"
 
-          "partition: A works 0, A waits 1, B works 5 => FAIL: [...]; A has waited 24.9 s for an "
-          "answer from the store > give [...]\n"
+        "partition: A works 0, A waits 1, B works 5 => FAIL: [...]; A has waited 24.9 s for an "
+        "answer from the store > give [...]\n"
 
-          "partition: A works 0, A ends 3, B works 5 => FAIL: [...]; A worked on after a line that "
-          "matches --ends > stop the work itself when the lock is lost\n"
+        "partition: A works 0, A ends 3, B works 5 => FAIL: [...]; A worked on after a line that "
+        "matches --ends > stop the work itself when the lock is lost\n"
 
-          "partition: A limps 0, B works 5 => FAIL: A went on working for [...]\n"
+        "partition: A limps 0, B works 5 => FAIL: A went on working for [...]\n"
 
-          "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] begun to "
-          "work > check the lock before each batch, and stop working when that fails\n"
+        "partition: A works 0..8, C waits 0..9, B works 5, C succeeds 5 => FAIL: [...] begun to "
+        "work > check the lock before each batch, and stop working when that fails\n"
 
-          "pause: A works 0..12, B works 5, C succeeds 5 => FAIL: A resumed and went on working "
-          "[...] > check the lock before each batch, and stop working when that fails "
-          "> " WORK_FENCING_ADVICE "\n"
+        "pause: A works 0..12, B works 5, C succeeds 5 => FAIL: A resumed and went on working "
+        "[...] > check the lock before each batch, and stop working when that fails "
+        "> " WORK_FENCING_ADVICE "\n"
 
-          "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
-          "that was under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE
-          "\n"
+        "pause: overlap 0, A works 0..8.4, B works 5, C succeeds 5 => FAIL: A finished the batch "
+        "that was under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE
+        "\n"
 
-          "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store had lost "
-          "all its data\n"
+        "store-wipe: A works 0..4, B works 1, C succeeds 5 => FAIL: [...]; the store had lost "
+        "all its data\n"
 
-          "reset: A works 0, A ends 25, B works 5 => FAIL: [...] begun to work > check [...]\n"
+        "reset: A works 0, A ends 25, B works 5 => FAIL: [...] begun to work > check [...]\n"
 
-          "pause: B works 5..12, C works 8 => FAIL: B went on working for 4.0 s after C had begun "
-          "to work\n"
+        "pause: B works 5..12, C works 8 => FAIL: B went on working for 4.0 s after C had begun "
+        "to work\n"
 
-          "store-partition: loses, E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: "
-          "[...] > keep the lock in a store whose failover loses no writes, such as etcd\n"
+        "store-partition: loses, E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: "
+        "[...] > keep the lock in a store whose failover loses no writes, such as etcd\n"
 
-          "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...]; the "
-          "store had changed its leader\n");
+        "store-partition: E leads 3, A works 0..12, B works 6, C succeeds 5 => FAIL: [...]; the "
+        "store had changed its leader\n");
 }
 
-TEST(work_that_does_not_go_on_gets_the_remedy_that_fits_what_was_seen) {
-    STORY(says, "crash: lease 5 => FAIL: no copy took over [...] > give the lock a lease, and let "
-                "the waiting copies ask for it again\n"
-                "shutdown: lease 5, A lingers 0, A works 0 => FAIL: the leadership did not move "
-                "[...] > release the lock on SIGTERM, and exit\n"
-                "kill: lease 5 => FAIL: [...] > give the lock a lease, or let the store end silent "
-                "connections[...]\n"
-                "store-kill: lease 5, B waits 2 => FAIL: [...]: B waits for an answer from the "
-                "store[...] > give the client a timeout below the lease\n"
-                "store-restart: lease 5 => FAIL: [...]: no reachable copy kept working\n"
-                "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the "
-                "copies exited 3 times after the repair, last with: READONLY; the store had lost "
-                "all its data > let the service create anew [...]\n");
+TEST(work_that_stops_gets_advice_that_matches_the_observations) {
+    SCRIPT(describe_result,
+           "crash: lease 5 => FAIL: no copy took over [...] > give the lock a lease, and let "
+           "the waiting copies ask for it again\n"
+           "shutdown: lease 5, A lingers 0, A works 0 => FAIL: the leadership did not move "
+           "[...] > release the lock on SIGTERM, and exit\n"
+           "kill: lease 5 => FAIL: [...] > give the lock a lease, or let the store end silent "
+           "connections[...]\n"
+           "store-kill: lease 5, B waits 2 => FAIL: [...]: B waits for an answer from the "
+           "store[...] > give the client a timeout below the lease\n"
+           "store-restart: lease 5 => FAIL: [...]: no reachable copy kept working\n"
+           "store-wipe: lease 5, A exits 20, B exits 21, C exits 22 => FAIL: [...]; the "
+           "copies exited 3 times after the repair, last with: READONLY; the store had lost "
+           "all its data > let the service create anew [...]\n");
 }
 
-TEST(a_wrong_token_is_laid_to_the_store_only_if_that_has_lost_data) {
-    STORY(says, "store-wipe: A works 0, A counts -1, B counts 0, B succeeds 5 => FAIL: B took over "
-                "with token 1 after A had used token 1; the store had lost all its data > take the "
-                "tokens from [...]\n"
-                "reset: A works 0, A counts -1, B counts 0, B succeeds 5 => FAIL: B took over with "
-                "token 1 after A had used token 1\n");
+TEST(a_wrong_token_is_blamed_on_the_store_only_if_the_store_lost_data) {
+    SCRIPT(describe_result,
+           "store-wipe: A works 0, A counts -1, B counts 0, B succeeds 5 => FAIL: B took over "
+           "with token 1 after A had used token 1; the store had lost all its data > take the "
+           "tokens from [...]\n"
+           "reset: A works 0, A counts -1, B counts 0, B succeeds 5 => FAIL: B took over with "
+           "token 1 after A had used token 1\n");
 }
 
 TEST(a_token_that_is_the_same_after_a_wipe_needs_another_in_the_last_step) {
     const struct tokens *tokens = &system_state(&monitor.state)->tokens;
-    STORY(says, "store-wipe: A works 0, A counts -1, B succeeds 5 => PASS[...]\n");
+    SCRIPT(describe_result, "store-wipe: A works 0, A counts -1, B succeeds 5 => PASS[...]\n");
     assert_int_equal(tokens->wiped_us, row.phase[PHASE_LAST_STEP].from_us);
 
-    STORY(says, "store-wipe: A works 0, B succeeds 5 => PASS[...]\n");
+    SCRIPT(describe_result, "store-wipe: A works 0, B succeeds 5 => PASS[...]\n");
     assert_true(tokens->wiped_us < row.phase[PHASE_LAST_STEP].from_us);
 }
 
-TEST(the_last_step_finds_waiting_copies_that_are_broken) {
-    STORY(says,
-          "store-kill: lease 5, A works 0 => FAIL: no copy took over within 50.0 s when the leader "
-          "was crashed in the last step > give the lock a lease, [...]\n"
-          "kill: lease 5, B works 5 => FAIL: [...] > let a waiting copy keep asking for the lock\n"
-          "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
-          "50.0 s no reachable copy kept working\n"
-          "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked at "
-          "once when the leader was crashed in the last step\n");
+TEST(the_last_step_finds_waiting_instances_that_are_broken) {
+    SCRIPT(
+        describe_result,
+        "store-kill: lease 5, A works 0 => FAIL: no copy took over within 50.0 s when the leader "
+        "was crashed in the last step > give the lock a lease, [...]\n"
+        "kill: lease 5, B works 5 => FAIL: [...] > let a waiting copy keep asking for the lock\n"
+        "reset: lease 5, A works 0, B succeeds 5..6 => FAIL: B led in the last step, but after "
+        "50.0 s no reachable copy kept working\n"
+        "standby-partition: A works 0, B succeeds 5, C succeeds 7 => FAIL: B and C worked at "
+        "once when the leader was crashed in the last step\n");
 }
 
 TEST(downtime_fails_only_with_a_limit_and_while_the_store_serves) {
-    STORY(says,
-          "kill: B works 20, C succeeds 20 => PASS\n"
+    SCRIPT(describe_result,
+           "kill: B works 20, C succeeds 20 => PASS\n"
 
-          "kill: max-downtime 6, B works 5, C succeeds 5 => PASS\n"
+           "kill: max-downtime 6, B works 5, C succeeds 5 => PASS\n"
 
-          "kill: max-downtime 6, B works 5, C succeeds 20 => FAIL: [...]\n"
+           "kill: max-downtime 6, B works 5, C succeeds 20 => FAIL: [...]\n"
 
-          "store-refusal: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
+           "store-refusal: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
-          "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
+           "store-pause: max-downtime 2, A works 16, B succeeds 1 => PASS\n"
 
-          "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no copy worked for 5.0 s, and "
-          "--max-downtime is 3.0 s > shorten the lease[...]\n"
+           "kill: max-downtime 3, B works 5, C succeeds 5 => FAIL: no copy worked for 5.0 s, and "
+           "--max-downtime is 3.0 s > shorten the lease[...]\n"
 
-          "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no copy "
-          "worked for 11.3 s after the store was back, and --max-downtime is 2.0 s; A waited 28.0 "
-          "s for an answer from the store > give the client a timeout below the lease\n");
+           "store-kill: max-downtime 2, A waits 0..28, A works 28, B succeeds 5 => FAIL: no copy "
+           "worked for 11.3 s after the store was back, and --max-downtime is 2.0 s; A waited 28.0 "
+           "s for an answer from the store > give the client a timeout below the lease\n");
 }
 
-TEST(a_row_that_passes_tells_of_a_remarkable_cost) {
-    STORY(says,
-          "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS; A finished the batch that was "
-          "under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE "\n"
+TEST(a_passing_row_reports_an_unusual_cost) {
+    SCRIPT(
+        describe_result,
+        "pause: A works 0..9.3, B works 5, C succeeds 5 => PASS; A finished the batch that was "
+        "under way when it was paused, after B had begun to work > " WORK_FENCING_ADVICE "\n"
 
-          "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS; A went on working for "
-          "[...], which --overlap allows\n"
+        "partition: A works 0..5.7, B works 5, C succeeds 5 => PASS; A went on working for "
+        "[...], which --overlap allows\n"
 
-          "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
-          "fault by 11.3 s; A waited 28.0 s for an answer from the store > give the client a "
-          "timeout, since TCP tries less and less often\n"
+        "store-kill: A waits 0..28, A works 28, B succeeds 5 => PASS; the downtime outlasted the "
+        "fault by 11.3 s; A waited 28.0 s for an answer from the store > give the client a "
+        "timeout, since TCP tries less and less often\n"
 
-          "shutdown: B works 5, C succeeds 5 => PASS > for a quicker handover[...]\n"
+        "shutdown: B works 5, C succeeds 5 => PASS > for a quicker handover[...]\n"
 
-          "shutdown: B works 0.2, C succeeds 5 => PASS\n");
+        "shutdown: B works 0.2, C succeeds 5 => PASS\n");
 }
 
 TEST(a_wait_is_blamed_only_if_an_outage_of_the_fault_has_ended_with_it) {
-    STORY(says, "store-kill: B waits 0..40, A works 28, B succeeds 5                 => PASS\n"
-                "store-kill: A waits 0..16, A works 28, B succeeds 5                 => PASS\n"
-                "store-kill: D starts 0..27, A waits 0..28, A works 28, B succeeds 5 => PASS\n"
-                "store-kill: A waits 0..19, A works 0..19, A works 21, B succeeds 5  => PASS\n");
+    SCRIPT(describe_result,
+           "store-kill: B waits 0..40, A works 28, B succeeds 5                 => PASS\n"
+           "store-kill: A waits 0..16, A works 28, B succeeds 5                 => PASS\n"
+           "store-kill: D starts 0..27, A waits 0..28, A works 28, B succeeds 5 => PASS\n"
+           "store-kill: A waits 0..19, A works 0..19, A works 21, B succeeds 5  => PASS\n");
 }
 
 TEST(a_fault_that_is_too_short_never_passes) {
-    STORY(
-        says,
+    SCRIPT(
+        describe_result,
         "store-pause: A works 0, B succeeds 30 => OPEN: the fault was too short to be detected, "
         "since a takeover took 30.0 s > [...] --lease DUR\n"
         "store-pause: lease 30, A works 0, B succeeds 30 => PASS\n"
@@ -853,71 +869,77 @@ TEST(a_fault_that_is_too_short_never_passes) {
         "store-failover: lease 5, D leads 60, A works 0 => FAIL: [...] the store did not serve\n");
 }
 
-TEST(a_busy_machine_excuses_a_missed_limit_but_no_split_brain_that_lasts) {
-    STORY(says, "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => OPEN: no copy worked "
-                "[...], but waiting for a core can explain that > [...]\n"
-                "partition: busy 0.7, A works 0..6.3, B works 5, C succeeds 5 => OPEN: [...]\n"
-                "partition: busy 0.7, A works 0, B works 5 => FAIL: [...]\n");
+TEST(a_busy_machine_exempts_a_missed_limit_but_no_split_brain_that_lasts) {
+    SCRIPT(describe_result,
+           "kill: busy 0.7, max-downtime 4, B works 5, C succeeds 5 => OPEN: no copy worked "
+           "[...], but waiting for a core can explain that > [...]\n"
+           "partition: busy 0.7, A works 0..6.3, B works 5, C succeeds 5 => OPEN: [...]\n"
+           "partition: busy 0.7, A works 0, B works 5 => FAIL: [...]\n");
 }
 
 TEST(a_store_that_does_not_come_back_is_not_the_fault_of_the_service) {
-    STORY(says, "store-kill: lease 5, D starts 0 => OPEN: [...]: the store did not serve > to wait "
-                "longer, give --set patience=DUR\n");
+    SCRIPT(describe_result,
+           "store-kill: lease 5, D starts 0 => OPEN: [...]: the store did not serve > to wait "
+           "longer, give --set patience=DUR\n");
 }
 
 /* ---- the row without a fault ---- */
 
-TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_copy) {
-    STORY(says, "no-fault: A works 0, B works 61 => FAIL: A went on working [...]\n"
-                "no-fault: A works 0, C succeeds 5 => PASS\n");
+TEST(the_row_without_a_fault_waits_a_minute_and_restarts_a_waiting_instance) {
+    SCRIPT(describe_result, "no-fault: A works 0, B works 61 => FAIL: A went on working [...]\n"
+                            "no-fault: A works 0, C succeeds 5 => PASS\n");
     assert_int_equal(row.fault_us, READY_US + 60 * US_PER_S);
     assert_string_equal(short_names(row.targets).data, "B");
 }
 
-TEST(the_restarted_copy_hides_neither_old_standbys_nor_an_outage) {
-    STORY(says, "no-fault: lease 5, A works 0, B succeeds 3 => FAIL: no copy took over [...]\n"
-                "no-fault: lease 5, A works 0..30 => FAIL: there was no steady state [...]\n");
+TEST(the_restarted_instance_hides_neither_old_standbys_nor_an_outage) {
+    SCRIPT(describe_result,
+           "no-fault: lease 5, A works 0, B succeeds 3 => FAIL: no copy took over [...]\n"
+           "no-fault: lease 5, A works 0..30 => FAIL: there was no steady state [...]\n");
 }
 
 TEST(the_only_standby_grows_old_again_after_its_restart) {
-    copies = 2;
-    STORY(lengths, "no-fault: A works 0, B succeeds 5 => 16 60 9\n");
-    copies = 3;
+    instances = 2;
+    SCRIPT(lengths, "no-fault: A works 0, B succeeds 5 => 16 60 9\n");
+    instances = 3;
 }
 
 TEST(a_lock_that_moves_without_a_fault_is_reported) {
-    STORY(says, "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: [...]; "
-                "the lock moved every 6.0 s without any fault > see that the holder's renewal "
-                "extends the lease\n"
-                "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40, C succeeds 1 "
-                "=> PASS; the lock moved 3 times without any fault\n"
-                "no-fault: lease 5, A works 0..5, B works 6..11, C works 12..17, A works 18..23 => "
-                "FAIL: [...]; the lock moved every 6.0 s without any fault\n");
+    SCRIPT(describe_result,
+           "no-fault: A works 0..8, B works 6..14, C works 12..20, A works 18 => FAIL: [...]; "
+           "the lock moved every 6.0 s without any fault > see that the holder's renewal "
+           "extends the lease\n"
+           "no-fault: A works 0..5, B works 6..11, C works 12..39, A works 40, C succeeds 1 "
+           "=> PASS; the lock moved 3 times without any fault\n"
+           "no-fault: lease 5, A works 0..5, B works 6..11, C works 12..17, A works 18..23 => "
+           "FAIL: [...]; the lock moved every 6.0 s without any fault\n");
 }
 
 /* ---- scheduled jobs ---- */
 
 TEST(short_jobs_without_a_lock_fail_before_their_overlaps_add_up) {
-    STORY(says, "no-fault: belief, A ticks 0, B ticks 0 => FAIL: split brain of A and B\n");
+    SCRIPT(describe_result,
+           "no-fault: belief, A ticks 0, B ticks 0 => FAIL: split brain of A and B\n");
 }
 
 TEST(a_job_that_is_dropped_at_a_shutdown_gets_advice) {
-    STORY(says, "shutdown: belief, every 2, B works 1 => FAIL: [...] nobody finished "
-                "it[...] > "
-                "on SIGTERM, finish the running job or hand it back\n");
+    SCRIPT(describe_result, "shutdown: belief, every 2, B works 1 => FAIL: [...] nobody finished "
+                            "it[...] > "
+                            "on SIGTERM, finish the running job or hand it back\n");
 }
 
 TEST(a_scheduled_service_is_observed_for_whole_periods) {
-    STORY(lengths, "crash: every 60, B works 100, C succeeds 0 => 240 120 120\n"
-                   "partition: every 2, B works 3, C succeeds 0 => 60 [...]\n");
+    SCRIPT(lengths, "crash: every 60, B works 100, C succeeds 0 => 240 120 120\n"
+                    "partition: every 2, B works 3, C succeeds 0 => 60 [...]\n");
 }
 
-TEST(a_skipped_job_is_counted_and_judged_before_the_last_step) {
-    STORY(says, "crash: every 2, B works 5, C succeeds 0    => PASS\n"
-                "no-fault: every 2, A works 0, A skips 63..65, C succeeds 0 => FAIL: [...] skipped "
-                "[...]\n"
-                "shutdown: every 2, B works 5, C succeeds 0 => FAIL: [...] skipped [...]\n");
-    EXPECT_TEXT(told(RESULTS_TEXT, FOR_TERMINAL),
+TEST(a_skipped_job_is_counted_and_checked_before_the_last_step) {
+    SCRIPT(describe_result,
+           "crash: every 2, B works 5, C succeeds 0    => PASS\n"
+           "no-fault: every 2, A works 0, A skips 63..65, C succeeds 0 => FAIL: [...] skipped "
+           "[...]\n"
+           "shutdown: every 2, B works 5, C succeeds 0 => FAIL: [...] skipped [...]\n");
+    EXPECT_TEXT(printed(RESULTS_TEXT, FOR_TERMINAL),
                 "[...]repeated jobs  skipped jobs[...]  0             2  [...]");
 }
 
@@ -933,23 +955,23 @@ static void faults(const char *line, struct text *out) {
 }
 
 TEST(the_faults_depend_on_the_store) {
-    STORY(faults, "1 => no-fault partition reset pause kill store-kill store-pause store-refusal "
-                  "store-wipe store-restart "
-                  "standby-partition crash shutdown clock-forward clock-back\n"
-                  "3 => [...] store-wipe store-partition store-failover store-switchover "
-                  "store-restart [...]\n");
+    SCRIPT(faults, "1 => no-fault partition reset pause kill store-kill store-pause store-refusal "
+                   "store-wipe store-restart "
+                   "standby-partition crash shutdown clock-forward clock-back\n"
+                   "3 => [...] store-wipe store-partition store-failover store-switchover "
+                   "store-restart [...]\n");
 }
 
-static const char *told_rows(enum results_format format) {
+static const char *printed_rows(enum results_format format) {
     begin_survey(1);
     run_row("kill: B works 5, C succeeds 5");
     run_row("reset: A works 0..8, B works 5, C succeeds 5");
     run_row("partition: A works 0, B works 5");
-    return told(format, FOR_TERMINAL);
+    return printed(format, FOR_TERMINAL);
 }
 
 TEST(the_text_has_each_piece_of_advice_once) {
-    EXPECT_TEXT(told_rows(RESULTS_TEXT),
+    EXPECT_TEXT(printed_rows(RESULTS_TEXT),
                 "It, 3 nodes\n"
                 "  fault      failover  downtime  split brain  verdict\n"
                 "  kill          5.0 s     5.0 s            0  PASS\n[...]"
@@ -960,11 +982,11 @@ TEST(the_text_has_each_piece_of_advice_once) {
                 "work; check the lock before each batch, and stop working when that fails\n");
 }
 
-TEST(json_and_junit_have_the_verdict_and_the_remedy) {
-    EXPECT_TEXT(told_rows(RESULTS_JSON),
+TEST(json_and_junit_have_the_verdict_and_the_advice) {
+    EXPECT_TEXT(printed_rows(RESULTS_JSON),
                 "[...]\"name\":\"partition\",[...]\"exit\":1,[...]\"last_step_us\":null,[...]"
                 "\"advice\":[\"check the lock[...]");
     EXPECT_TEXT(
-        told_rows(RESULTS_JUNIT),
+        printed_rows(RESULTS_JUNIT),
         "[...]failures=\"2\"[...]<failure message=\"A went on working[...]check the lock[...]");
 }

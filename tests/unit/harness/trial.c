@@ -37,32 +37,32 @@ static struct plan_options options_for(enum quorum_policy policy) {
                                   .timers = { .drift_ppm = DRIFT_PPM_DEFAULT } };
 }
 
-static bool holds(struct event_sink *to) {
-    trial_play(&trial, &plan, &spec, to, &result);
+static bool passes(struct event_sink *to) {
+    trial_execute(&trial, &plan, &spec, to, &result);
     return !trial.has_failed;
 }
 
-static void draw(enum quorum_policy policy, uint64_t seed) {
+static void generate_plan(enum quorum_policy policy, uint64_t seed) {
     options = options_for(policy);
     plan_draw(&plan, &options, seed);
 }
 
 /* Leaves the commands that a seed gives in `plan`. */
-static void play(enum quorum_policy policy, uint64_t seed) {
-    draw(policy, seed);
-    assert_true(holds(NULL));
-    plan_adopt(&plan, &trial.done);
+static void run_seed(enum quorum_policy policy, uint64_t seed) {
+    generate_plan(policy, seed);
+    assert_true(passes(NULL));
+    plan_from_recording(&plan, &trial.recorded);
 }
 
 /* ---- plans ---- */
 
-TEST(the_same_seed_draws_the_same_plan) {
+TEST(the_same_seed_generates_the_same_plan) {
     for (uint64_t seed = 0; seed < 50; seed++) {
         memset(&plan, 0x11, sizeof plan);
-        draw(QUORUM_ACTIVE, seed);
+        generate_plan(QUORUM_ACTIVE, seed);
         memcpy(&other, &plan, sizeof plan);
         memset(&plan, 0x22, sizeof plan);
-        draw(QUORUM_ACTIVE, seed);
+        generate_plan(QUORUM_ACTIVE, seed);
         assert_memory_equal(&plan, &other, sizeof plan);
     }
 }
@@ -82,17 +82,18 @@ static void check_command(const struct command *command) {
 
 /* They are valid, in the order of time, and hide no live node from the quorum `none`.  Returns a
  * bit for each kind of command among them. */
-static uint32_t check_commands(const struct fault_plan *done) {
-    const struct timers *timers = &done->config.timers;
+static uint32_t check_commands(const struct fault_plan *executed_plan) {
+    const struct timers *timers = &executed_plan->config.timers;
     uint32_t kinds = 0;
 
-    for (const struct fault *fault = done->fault; fault < done->fault + done->count; fault++) {
+    for (const struct fault *fault = executed_plan->fault;
+         fault < executed_plan->fault + executed_plan->count; fault++) {
         const struct command *command = &fault->command;
-        assert_uint_in_range(fault->at_us, fault > done->fault ? fault[-1].at_us : 0,
-                             done->calm_us);
+        assert_uint_in_range(fault->at_us, fault > executed_plan->fault ? fault[-1].at_us : 0,
+                             executed_plan->faults_end_us);
         check_command(command);
         kinds |= 1u << command->kind;
-        if (done->config.policy != QUORUM_NONE)
+        if (executed_plan->config.policy != QUORUM_NONE)
             continue;
 
         assert_non_null(strstr("kill delay duplicate drift resign", command_word(command)));
@@ -105,9 +106,9 @@ static uint32_t check_commands(const struct fault_plan *done) {
 
 TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
     for (uint64_t seed = 0; seed < 20; seed++) {
-        play(QUORUM_ACTIVE, seed);
+        run_seed(QUORUM_ACTIVE, seed);
         const struct elect_config before = plan.config;
-        assert_int_equal(plan_without_node(&plan, seed % before.nodes), before.nodes > NODES_MIN);
+        assert_int_equal(plan_remove_node(&plan, seed % before.nodes), before.nodes > NODES_MIN);
         if (before.nodes == NODES_MIN)
             continue;
         assert_int_equal(plan.config.nodes, before.nodes - 1);
@@ -124,24 +125,24 @@ TEST(a_plan_without_one_node_has_a_ring_of_the_others_and_the_same_timers) {
 
 static void without_b(const char *line, struct text *out) {
     plan_draw(&plan, &(struct plan_options){ .nodes_min = 4, .nodes_max = 4 }, 1);
-    assert_false(plan_without_node(&plan, B)); /* never fewer than were asked for */
+    assert_false(plan_remove_node(&plan, B)); /* never fewer than were asked for */
     plan.nodes_min = NODES_MIN;
     plan.count = 1;
-    assert_true(command_parse(line, 4, &plan.fault[0].command) && plan_without_node(&plan, B));
+    assert_true(command_parse(line, 4, &plan.fault[0].command) && plan_remove_node(&plan, B));
     if (plan.count > 0)
         command_print(&plan.fault[0].command, out);
 }
 
-TEST(the_nodes_after_one_that_goes_move_up_a_name) {
-    STORY(without_b, "kill A C D          => kill A B C\n"
-                     "kill B\n"
-                     "partition A B | C D => partition A | B C\n"
-                     "partition A C | B   => partition A B\n"
-                     "cut A > D           => cut A > C\n"
-                     "cut B D\n"
-                     "delay 5ms           => delay 5ms\n"
-                     "loss 10 D > C       => loss 10 C > B\n"
-                     "drift D 0.01%         => drift C 0.01%\n");
+TEST(removing_a_node_renames_the_later_nodes) {
+    SCRIPT(without_b, "kill A C D          => kill A B C\n"
+                      "kill B\n"
+                      "partition A B | C D => partition A | B C\n"
+                      "partition A C | B   => partition A B\n"
+                      "cut A > D           => cut A > C\n"
+                      "cut B D\n"
+                      "delay 5ms           => delay 5ms\n"
+                      "loss 10 D > C       => loss 10 C > B\n"
+                      "drift D 0.01%         => drift C 0.01%\n");
 }
 
 /* ---- runs ---- */
@@ -153,12 +154,12 @@ static bool is_sanitized(void) {
 static struct state last;
 
 static void fold(struct event_sink *sink, const struct event *event) {
-    state_event(&last, event);
+    state_apply_event(&last, event);
 }
 
 /* A sanitizer gets too few seeds to see everything. */
 static void survives(enum quorum_policy policy) {
-    const uint64_t seeds = is_sanitized() ? 100 : tries_all() ? 2000 : 200;
+    const uint64_t seeds = is_sanitized() ? 100 : runs_all_cases() ? 2000 : 200;
     options = options_for(policy);
     uint64_t seen = 0, half_connected = 0;
     uint32_t kinds = 0;
@@ -166,17 +167,17 @@ static void survives(enum quorum_policy policy) {
         plan_draw(&plan, &options, seed);
         const struct trace_header header = plan_header(&plan, "");
         state_init(&last, &header);
-        if (!holds(&(struct event_sink){ fold }))
+        if (!passes(&(struct event_sink){ fold }))
             fail_msg("seed %d: %s", (int)seed, trial.violation.detail);
         assert_int_equal(result.verdict.counts.violations, 0);
-        seen |= trial.seen;
-        kinds |= check_commands(&trial.done);
+        seen |= trial.situations;
+        kinds |= check_commands(&trial.recorded);
 
         const struct state *state = &last;
         half_connected += !cuts_are_clean(&state->cuts) && state_has_connected_quorum(state);
         assert_true(
-            trial.done.leaves_faults ||
-            (!cuts_any(&state->cuts) && set_count(state_awake(state)) == plan.config.nodes));
+            trial.recorded.has_permanent_faults ||
+            (!cuts_any(&state->cuts) && set_count(state_running(state)) == plan.config.nodes));
     }
 
     if (policy != QUORUM_NONE) {
@@ -189,7 +190,7 @@ static void survives(enum quorum_policy policy) {
     for (enum sometimes_kind kind = 0; kind < SOMETIMES_COUNT && !is_sanitized(); kind++) {
         if ((seen >> kind & 1) != 0 || !sometimes_applies(kind, policy))
             continue;
-        fail_msg("never: %s", sometimes_table[kind].help);
+        fail_msg("never: %s", sometimes_table[kind].description);
     }
 }
 
@@ -250,7 +251,7 @@ static void find(enum rule rule) {
     options.broken = rule_break(options.broken, rule);
     for (int seed = 1; seed <= row->within; seed++) {
         plan_draw(&plan, &options, (uint64_t)seed);
-        if (!holds(NULL))
+        if (!passes(NULL))
             return;
     }
     fail_msg("--break %s is not found in %d seeds", rule_table[rule].name, row->within);
@@ -258,7 +259,7 @@ static void find(enum rule rule) {
 
 static void check_scenario(void) {
     struct scenario *scenario = trial_scenario(&trial);
-    run_play(&(struct run_spec){ plan_header(&plan, ""), .scenario = scenario }, NULL, &result);
+    run_execute(&(struct run_spec){ plan_header(&plan, ""), .scenario = scenario }, NULL, &result);
     free(scenario);
 
     assert_int_equal(result.failure[0].event.seq, trial.violation.seq);
@@ -279,34 +280,34 @@ TEST(broken_rules_are_found_and_their_scenarios_fail_alike) {
     }
 }
 
-static int cures(void) {
+static int count_repairs(void) {
     int count = 0;
     for (int i = 0; i < plan.count; i++)
-        count += plan.fault[i].cure;
+        count += plan.fault[i].is_final_repair;
     return count;
 }
 
 /* Without the cure no leader would be due. */
-TEST(a_shortened_plan_fails_in_the_same_way_and_keeps_the_cure_that_it_needs) {
+TEST(a_shrunk_plan_fails_in_the_same_way_and_keeps_the_repair_that_it_needs) {
     FOR_EACH (rule, "stable-storage", "reply-quorum", "candidate-timeout") {
         find(rule_by_name(rule));
-        while (!trial.has_failed || plan_count_faults(&trial.done) < 8) {
+        while (!trial.has_failed || plan_count_faults(&trial.recorded) < 8) {
             assert_true(plan.seed < 300);
             plan_draw(&plan, &options, plan.seed + 1);
-            (void)holds(NULL);
+            (void)passes(NULL);
         }
 
         const enum property property = trial.violation.property;
-        const int faults = plan_count_faults(&trial.done);
+        const int faults = plan_count_faults(&trial.recorded);
         assert_uint_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
-        plan_adopt(&plan, &trial.done);
+        plan_from_recording(&plan, &trial.recorded);
 
-        const int cures_before = cures();
+        const int repairs_before = count_repairs();
         assert_uint_in_range(trial_shrink(&trial, &plan, &spec, 300), 1, 400);
         assert_true(plan_count_faults(&plan) <= faults / 2);
-        assert_false(holds(NULL));
+        assert_false(passes(NULL));
         assert_int_equal(trial.violation.property, property);
-        assert_int_equal(cures(), cures_before);
+        assert_int_equal(count_repairs(), repairs_before);
     }
 }
 
@@ -314,17 +315,17 @@ AFTER_EACH_TEST {
     spec.deadline_us = 0;
 }
 
-TEST(a_long_run_is_broken_off_at_once) {
+TEST(a_long_run_is_cancelled_immediately) {
     options = options_for(QUORUM_MAJORITY);
     options.faults_us = 1000000 * US_PER_S;
     plan_draw(&plan, &options, 1);
     spec.deadline_us = 1;
-    assert_true(holds(NULL));
+    assert_true(passes(NULL));
     assert_int_equal(result.cause, CAUSE_INTERRUPTED);
     assert_true(result.verdict.counts.events < 100000);
 }
 
-TEST(a_failure_stays_as_it_was_if_its_shortening_is_broken_off) {
+TEST(a_failure_is_unchanged_if_shrinking_is_cancelled) {
     find(RULE_STABLE_STORAGE);
     const struct event violation = trial.violation;
     const struct fault_plan before = plan;
@@ -351,22 +352,22 @@ static void count(struct event_sink *sink, const struct event *event) {
 TEST(a_plan_gives_the_same_events_each_time) {
     for (uint64_t seed = 1; seed <= 20; seed++) {
         struct counter first = { .sink = { count } }, second = { .sink = { count } };
-        draw(QUORUM_ACTIVE, seed);
-        assert_true(holds(&first.sink));
+        generate_plan(QUORUM_ACTIVE, seed);
+        assert_true(passes(&first.sink));
         memset(&trial, 0x77, sizeof trial);
-        assert_true(holds(&second.sink));
+        assert_true(passes(&second.sink));
         assert_int_equal(first.events, second.events);
         assert_int_equal(first.hash, second.hash);
         assert_int_equal(first.violations, 0);
     }
 }
 
-TEST(the_commands_that_were_given_fail_as_the_aimed_faults_did) {
+TEST(the_recorded_commands_fail_like_the_targeted_faults) {
     find(RULE_WAIT_AFTER_REVIVE);
     const struct event found = trial.violation;
 
-    plan_adopt(&plan, &trial.done);
-    assert_false(holds(NULL));
+    plan_from_recording(&plan, &trial.recorded);
+    assert_false(passes(NULL));
     assert_int_equal(trial.violation.t_us, found.t_us);
     assert_string_equal(trial.violation.detail, found.detail);
 }
@@ -374,7 +375,7 @@ TEST(the_commands_that_were_given_fail_as_the_aimed_faults_did) {
 TEST(the_first_violation_ends_the_run_and_is_passed_on) {
     struct counter counter = { .sink = { count } };
     find(RULE_STABLE_STORAGE);
-    assert_false(holds(&counter.sink));
+    assert_false(passes(&counter.sink));
     assert_true(counter.violations >= 1 && counter.events == result.verdict.counts.events);
     assert_int_equal(result.verdict.counts.exit, 1);
 }

@@ -22,7 +22,7 @@ struct fake {
     int priority;
     int waits_for; /* until so many have begun */
     int64_t millicores;
-    bool dies, is_in_doubt;
+    bool dies, is_uncertain;
 
     int found_running; /* its result: itself included */
 };
@@ -36,8 +36,8 @@ static void *pool;
 static struct job *jobs[FAKES_MAX];
 static int job_count;
 
-static void play(const struct campaign *unused, struct campaign_run *run) {
-    struct fake *fake = run->own;
+static void run_fake(const struct campaign *unused, struct campaign_run *run) {
+    struct fake *fake = run->private_data;
     (void)unused;
     fake->found_running += ++shared->running;
     text_copy(shared->folder, sizeof shared->folder, programs_launcher.folder);
@@ -49,11 +49,12 @@ static void play(const struct campaign *unused, struct campaign_run *run) {
     shared->running--;
     if (fake->dies)
         raise(SIGKILL);
-    if (fake->is_in_doubt)
+    if (fake->is_uncertain)
         run->result.cause = CAUSE_BUSY_MACHINE;
 }
 
-static const struct campaign campaign = { .own_bytes = sizeof(struct fake), .play = play };
+static const struct campaign campaign = { .private_data_bytes = sizeof(struct fake),
+                                          .execute = run_fake };
 
 static void open_pool(int width) {
     const struct campaign_limits limits = { .jobs = width };
@@ -75,14 +76,14 @@ static void add(struct fake fake) {
     struct job *job = calloc(1, sizeof *job + sizeof fake);
     assert_non_null(job);
     job->campaign = &campaign;
-    job->holders = 1;
-    job->run.place.position = (uint64_t)job_count;
+    job->reference_count = 1;
+    job->run.order.position = (uint64_t)job_count;
     job->run.priority = fake.priority;
     job->run.spec.header.subject = &subject_system;
     job->run.spec.header.elect.nodes = 3;
     system_setup(&job->run.spec.header)->node_cost.millicores = fake.millicores;
     text_copy(job->run.name, sizeof job->run.name, "kill");
-    job->run.own = memcpy(job->own, &fake, sizeof fake);
+    job->run.private_data = memcpy(job->private_data, &fake, sizeof fake);
 
     jobs[job_count++] = job;
     assert_int_equal(worker_executor.add(pool, job, &(struct err_info){ "" }), ERR_NONE);
@@ -93,11 +94,11 @@ static uint64_t next_ended(void) {
     const struct job *job = NULL;
     while (job == NULL)
         job = worker_executor.collect(pool);
-    return job->run.place.position;
+    return job->run.order.position;
 }
 
 /* This ends only if both run at the same time. */
-static void run_two_at_once(int width, struct fake fake) {
+static void run_two_in_parallel(int width, struct fake fake) {
     fake.waits_for = 2;
     open_pool(width);
     add(fake);
@@ -107,7 +108,7 @@ static void run_two_at_once(int width, struct fake fake) {
 }
 
 static const struct fake *fake_at(int index) {
-    return jobs[index]->run.own;
+    return jobs[index]->run.private_data;
 }
 
 TEST(jobs_start_by_priority_and_bring_their_output) {
@@ -124,7 +125,7 @@ TEST(jobs_start_by_priority_and_bring_their_output) {
 }
 
 TEST(cheap_jobs_run_in_parallel_and_only_once_even_if_the_machine_was_busy) {
-    run_two_at_once(0, (struct fake){ .millicores = 1, .is_in_doubt = true });
+    run_two_in_parallel(0, (struct fake){ .millicores = 1, .is_uncertain = true });
 
     assert_int_equal(shared->begun, 2);
     assert_int_equal(jobs[0]->run.result.cause, CAUSE_BUSY_MACHINE);
@@ -150,7 +151,7 @@ TEST(a_job_that_costs_more_than_the_machine_has_runs_alone) {
 }
 
 TEST(the_number_of_jobs_overrides_the_cost) {
-    run_two_at_once(2, (struct fake){ .millicores = HUGE_COST });
+    run_two_in_parallel(2, (struct fake){ .millicores = HUGE_COST });
     assert_int_equal(fake_at(1)->found_running, 2);
 }
 
@@ -162,7 +163,7 @@ TEST(a_worker_that_dies_costs_only_its_job_and_leaves_no_folder) {
     assert_int_equal(next_ended(), 0);
     EXPECT_TEXT(jobs[0]->run.result.info.text,
                 "the run was not finished: its process was killed[...]");
-    assert_false(jobs[0]->is_last);
+    assert_false(jobs[0]->is_fatal);
     assert_int_equal(access(shared->folder, F_OK), -1);
 
     assert_int_equal(next_ended(), 1);

@@ -33,20 +33,20 @@ static long ms_of(int64_t us) {
 /* Each fact as SECOND or SECONDxTIMES; a / stands where the stamps have run backwards. */
 static const char *times(const struct facts *facts) {
     static char bytes[600];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     const struct log *log = facts->logs;
     assert_int_equal(facts->log_count, 1);
 
     uint32_t steps = 0;
     for (const struct fact *fact = log->facts; fact < log->facts + log->fact_count; fact++) {
-        for (; steps < fact->steps_back; steps++)
+        for (; steps < fact->backward_jumps; steps++)
             text_add(&out, " /");
         text_addf(&out, " %s", short_decimal(ms_of(fact->line.at.from_us), 1000).data);
-        if (fact->times > 1)
-            text_addf(&out, "x%u", fact->times);
+        if (fact->occurrences > 1)
+            text_addf(&out, "x%u", fact->occurrences);
     }
 
-    assert_int_equal(steps, log->steps_back);
+    assert_int_equal(steps, log->backward_jumps);
     return bytes + 1;
 }
 
@@ -57,25 +57,25 @@ static void facts_of(const char *plan, struct text *out) {
         const char *message = text_temp("%.*s", (int)strcspn(plan, ":"), plan);
         plan += strlen(message) + strlen(": ");
         while (*plan >= '0' && *plan <= '9')
-            log_at(take_number(&plan) * 1000, message);
+            log_at(consume_number(&plan) * 1000, message);
         plan += strspn(plan, "; ");
     }
     text_add(out, times(end_log()));
 }
 
-TEST(a_line_without_a_stamp_has_no_time_and_is_not_counted_with_one_that_has) {
+TEST(a_line_without_a_timestamp_has_no_time_and_is_not_counted_with_one_that_has) {
     const struct log *log = read_log("I lead\n" AT "01 I lead\n" AT "09 x\n")->logs;
     assert_true(log->fact_count == 2 && !log->facts[0].has_time && log->facts[1].has_time);
-    assert_true(ms_of(log->covered.from_us) == 1000 && ms_of(log->covered.to_us) == 9999);
+    assert_true(ms_of(log->time_range.from_us) == 1000 && ms_of(log->time_range.to_us) == 9999);
     assert_false(read_log("I lead\n")->logs->has_time);
 }
 
-TEST(lines_keep_their_order_and_stamps_that_run_backwards_are_counted) {
-    STORY(facts_of, "begins: 1 4 3 5              => 1 4 3 5\n"
-                    "begins: 100 10               => 100 / 10\n"
-                    "begins: 1 20 5 6 60 9 22 19  => 1 20 / 5 6 60 / 9 22 / 19\n");
+TEST(lines_keep_their_order_and_timestamps_that_run_backwards_are_counted) {
+    SCRIPT(facts_of, "begins: 1 4 3 5              => 1 4 3 5\n"
+                     "begins: 100 10               => 100 / 10\n"
+                     "begins: 1 20 5 6 60 9 22 19  => 1 20 / 5 6 60 / 9 22 / 19\n");
 
-    const struct log_step *largest = &reader->facts.logs->largest_step;
+    const struct time_jump *largest = &reader->facts.logs->largest_jump;
     EXPECT_TEXT(largest->before.text, "2024-03-05 00:01:00.000 begins");
     EXPECT_TEXT(largest->after.text, "2024-03-05 00:00:09.000 begins");
     assert_int_equal(largest->after.number, 6);
@@ -87,13 +87,13 @@ TEST(a_log_with_the_newest_line_first_is_reversed_even_within_a_second) {
         feed(text_temp(AT "%s\n", line));
     const struct facts *facts = end_log();
     EXPECT_TEXT(times(facts), "1 2 2");
-    assert_int_equal(facts->logs->facts[1].rule->means, MEANS(CANDIDATE));
+    assert_int_equal(facts->logs->facts[1].rule->meanings, MEANS(CANDIDATE));
 
-    STORY(facts_of, "begins: 30 20 10 90 80 => 80 90 / 10 20 30\n"
-                    "I lead: 90 80 70 60; begins: 50; I lead: 40 30 20 => 20x2 40 50 60x3 90\n");
+    SCRIPT(facts_of, "begins: 30 20 10 90 80 => 80 90 / 10 20 30\n"
+                     "I lead: 90 80 70 60; begins: 50; I lead: 40 30 20 => 20x2 40 50 60x3 90\n");
 }
 
-TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
+TEST(names_order_the_parts_of_a_log_where_timestamps_cannot) {
     struct text order = text_local(200);
     assert_int_equal(load_rules(FEW_RULES), ERR_NONE);
     FOR_EACH (path, "a.log", "b.log", "a.log.10.gz", "b.log-20240305", "a.log.2",
@@ -110,28 +110,28 @@ TEST(names_order_the_parts_of_a_log_where_stamps_cannot) {
 
 /* ---- repetitions ---- */
 
-TEST(of_equal_lines_the_first_and_the_last_are_kept_and_all_are_counted) {
-    STORY(facts_of, "I lead: 0 10 20 30 42 52    => 0 52x5\n");
+TEST(of_equal_lines_the_first_and_the_last_are_retained_and_all_are_counted) {
+    SCRIPT(facts_of, "I lead: 0 10 20 30 42 52    => 0 52x5\n");
     const struct fact *facts = reader->facts.logs->facts;
     EXPECT_TEXT(facts[0].line.text, AT "00.000 I lead");
     EXPECT_TEXT(facts[1].line.text, AT "52.000 I lead");
     assert_int_equal(facts[1].line.number - facts[0].line.number, 5);
 
-    STORY(facts_of, "id=3: 0 1 200 207 => 0 207x3\n"
-                    "I lead: 0 1 2; took 1s: 3; I lead: 4 5 => 0 3 5x4\n"
-                    "I run in term 1: 0; I run in term 2: 1; I run in term 3: 2 => 0 2x2\n");
+    SCRIPT(facts_of, "id=3: 0 1 200 207 => 0 207x3\n"
+                     "I lead: 0 1 2; took 1s: 3; I lead: 4 5 => 0 3 5x4\n"
+                     "I run in term 1: 0; I run in term 2: 1; I run in term 3: 2 => 0 2x2\n");
 }
 
-TEST(events_are_all_kept) {
-    STORY(facts_of, "begins: 0 1 2 3 => 0 1 2 3\n"
-                    "became leader at term 1: 0 1 2 3 => 0 1 2 3\n");
+TEST(events_are_all_retained) {
+    SCRIPT(facts_of, "begins: 0 1 2 3 => 0 1 2 3\n"
+                     "became leader at term 1: 0 1 2 3 => 0 1 2 3\n");
 }
 
 TEST(nothing_is_folded_across_a_pause_a_step_back_or_a_change) {
-    STORY(facts_of, "I lead: 0 10 20 90 100 110 => 0 20x2 90 110x2\n"
-                    "I lead: 20 30 40 10 20 30 => 20 40x2 / 10 30x2\n"
-                    "I lead: 0 1 2; begins: 3; I lead: 4 5 6 => 0 2x2 3 4 6x2\n"
-                    "I hold term 1: 0 1 2; I hold term 3: 4 5 6 => 0 2x2 4 6x2\n");
+    SCRIPT(facts_of, "I lead: 0 10 20 90 100 110 => 0 20x2 90 110x2\n"
+                     "I lead: 20 30 40 10 20 30 => 20 40x2 / 10 30x2\n"
+                     "I lead: 0 1 2; begins: 3; I lead: 4 5 6 => 0 2x2 3 4 6x2\n"
+                     "I hold term 1: 0 1 2; I hold term 3: 4 5 6 => 0 2x2 4 6x2\n");
 }
 
 TEST(flapping_is_never_folded_away) {
@@ -150,8 +150,8 @@ TEST(flapping_is_never_folded_away) {
     }
 }
 
-TEST(the_worst_line_of_a_problem_is_kept) {
-    STORY(facts_of, "took 2s: 0 1 2; took 9s: 3; took 1s: 4 5 6 => 0 2x2 3 6x3\n");
+TEST(the_worst_line_of_a_problem_is_retained) {
+    SCRIPT(facts_of, "took 2s: 0 1 2; took 9s: 3; took 1s: 4 5 6 => 0 2x2 3 6x3\n");
 }
 
 /* Such lines make the prefilter look for other parts of the pattern. */
@@ -183,25 +183,25 @@ static void members_of(const char *line, struct text *out) {
 }
 
 TEST(the_names_of_files_and_folders_show_whose_logs_they_are) {
-    STORY(members_of,
-          "x/A.log x/A.sentinel.log x/B.log.1 x/B.log-20261223.zst => A A B B\n"
-          "A.log A.sentinel.log A.log.2.gz                       => A A A\n"
-          "A.redis.log A.sentinel.log B.redis.log                => A A B\n"
-          "syslog syslog.1 syslog.2.gz                           => syslog syslog syslog\n"
-          "db1-2026-12-23T10-00-00.000.log db1.log db2.log.2026-12-23 => db1 db1 db2\n"
-          "a/etcd.log b/etcd.log b/etcd.log.1                    => a b b\n"
-          "./s/a/var/log/redis.log s/a/var/log/sentinel.log s/b/var/log/redis.log => a a b\n"
-          "east/etcd.log west/etcd.log                           => east west\n"
-          "dc1/a/e.log dc1/b/e.log dc2/a/e.log                   => dc1/a dc1/b dc2/a\n"
-          "redis/A.log redis/B.log sentinel/A.log sentinel/B.log => A B A B\n"
-          "now/A.log old/A.log.1 now/B.log                       => A A B\n"
-          "p/ns_e-0_1f/etcd/0.log p/ns_e-0_1f/etcd/1.log p/ns_e-1_2f/etcd/0.log => e-0 e-0 e-1\n"
-          "e-0/etcd/0.log e-1/etcd/3.log                         => e-0 e-1\n"
-          "1.log 2.log                                           => 1 2\n"
-          "10.0.0.1.log 10.0.0.2.log.1 10.0.0.2.sentinel.log     => 10.0.0.1 10.0.0.2 10.0.0.2\n"
-          "etcd.a.log etcd.b.log etcd.b.log.1                    => a b b\n"
-          "etcd.a.log etcd.a.log.1                               => etcd etcd\n"
-          "/x/.log                                               => .log\n");
+    SCRIPT(members_of,
+           "x/A.log x/A.sentinel.log x/B.log.1 x/B.log-20261223.zst => A A B B\n"
+           "A.log A.sentinel.log A.log.2.gz                       => A A A\n"
+           "A.redis.log A.sentinel.log B.redis.log                => A A B\n"
+           "syslog syslog.1 syslog.2.gz                           => syslog syslog syslog\n"
+           "db1-2026-12-23T10-00-00.000.log db1.log db2.log.2026-12-23 => db1 db1 db2\n"
+           "a/etcd.log b/etcd.log b/etcd.log.1                    => a b b\n"
+           "./s/a/var/log/redis.log s/a/var/log/sentinel.log s/b/var/log/redis.log => a a b\n"
+           "east/etcd.log west/etcd.log                           => east west\n"
+           "dc1/a/e.log dc1/b/e.log dc2/a/e.log                   => dc1/a dc1/b dc2/a\n"
+           "redis/A.log redis/B.log sentinel/A.log sentinel/B.log => A B A B\n"
+           "now/A.log old/A.log.1 now/B.log                       => A A B\n"
+           "p/ns_e-0_1f/etcd/0.log p/ns_e-0_1f/etcd/1.log p/ns_e-1_2f/etcd/0.log => e-0 e-0 e-1\n"
+           "e-0/etcd/0.log e-1/etcd/3.log                         => e-0 e-1\n"
+           "1.log 2.log                                           => 1 2\n"
+           "10.0.0.1.log 10.0.0.2.log.1 10.0.0.2.sentinel.log     => 10.0.0.1 10.0.0.2 10.0.0.2\n"
+           "etcd.a.log etcd.b.log etcd.b.log.1                    => a b b\n"
+           "etcd.a.log etcd.a.log.1                               => etcd etcd\n"
+           "/x/.log                                               => .log\n");
 }
 
 static char folder[] = "/tmp/logs_files.XXXXXX";
@@ -216,7 +216,7 @@ static void enter_folder(void) {
     if (*text != '\0')
         return;
     assert_true(mkdtemp(folder) != NULL && chdir(folder) == 0 && atexit(remove_folder) == 0);
-    struct text log = text_in(text, sizeof text);
+    struct text log = text_init(text, sizeof text);
     for (unsigned i = 0; i < 6000; i++)
         text_addf(&log, "%s %u\n", date_of(MARCH_5_US + i * US_PER_S), i * 2654435761u);
     FILE *plain = fopen("A.log", "w"), *zstd = fopen("zstd", "w");
@@ -228,7 +228,7 @@ static void enter_folder(void) {
 /* "$ COMMAND" prepares something; anything else is a path to read. */
 static void open_path(const char *line, struct text *out) {
     enter_folder();
-    if (take(&line, "$")) {
+    if (consume(&line, "$")) {
         assert_int_equal(system(line), 0);
         return;
     }
@@ -256,10 +256,10 @@ TEST(an_archive_is_recognised_by_its_bytes_and_read_as_far_as_it_goes) {
             assert_string_not_equal(packer, "gzip"); /* the others may not be installed */
             continue;
         }
-        STORY(open_path, text_temp("%s => [...], 6000 lines, 0 damaged, 0 without a stamp\n"
-                                   "$ head -c -2000 %s > cut\n"
-                                   "cut => [...] lines, 1 damaged, [...]\n",
-                                   packer, packer));
+        SCRIPT(open_path, text_temp("%s => [...], 6000 lines, 0 damaged, 0 without a stamp\n"
+                                    "$ head -c -2000 %s > cut\n"
+                                    "cut => [...] lines, 1 damaged, [...]\n",
+                                    packer, packer));
         assert_uint_in_range(reader->facts.lines, 2000, 5999);
     }
 }
@@ -275,30 +275,30 @@ TEST(bytes_that_the_caller_has_read_already_count) {
     close(fd);
 }
 
-TEST(what_is_not_a_log_is_refused_with_the_reason) {
-    STORY(open_path, "$ : > e; echo words > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
-                     "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
-                     "e       => bad trace: e is empty\n"
-                     "w       => bad trace: w has no time stamp in a form that ringleader knows\n"
-                     "b       => bad trace: b is not a log: it is not text\n"
-                     "z       => bad trace: z is a damaged archive\n"
-                     "t       => bad trace: t is a tar archive: unpack it and name the folder\n"
-                     "n.csv   => bad trace: n.csv is not a log\n"
-                     "none    => bad trace: none is a folder without logs\n"
-                     "few     => bad trace: few/e is empty, and no other file is a log\n"
-                     "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
+TEST(a_file_that_is_not_a_log_is_rejected_with_the_reason) {
+    SCRIPT(open_path, "$ : > e; echo words > w; tail -c 3000 zstd > b; head -c 20 zstd > z\n"
+                      "$ tar cf t A.log; cp A.log n.csv; mkdir none few; cp e w few\n"
+                      "e       => bad trace: e is empty\n"
+                      "w       => bad trace: w has no time stamp in a form that ringleader knows\n"
+                      "b       => bad trace: b is not a log: it is not text\n"
+                      "z       => bad trace: z is a damaged archive\n"
+                      "t       => bad trace: t is a tar archive: unpack it and name the folder\n"
+                      "n.csv   => bad trace: n.csv is not a log\n"
+                      "none    => bad trace: none is a folder without logs\n"
+                      "few     => bad trace: few/e is empty, and no other file is a log\n"
+                      "nowhere => bad usage: cannot open nowhere: No such file or directory\n");
 }
 
-TEST(an_archive_that_asks_for_a_huge_window_is_refused) {
+TEST(an_archive_that_asks_for_a_huge_window_is_rejected) {
     /* This is the header of a frame of zstd with a window of 128 MiB. */
-    STORY(open_path, "$ printf '\\50\\265\\57\\375\\0\\210' > wide\n"
-                     "wide => bad trace: wide needs more than 64 MiB of memory [...]\n");
+    SCRIPT(open_path, "$ printf '\\50\\265\\57\\375\\0\\210' > wide\n"
+                      "wide => bad trace: wide needs more than 64 MiB of memory [...]\n");
     if (system("xz --lzma2=dict=96MiB,mf=hc3 < A.log > wide 2> /dev/null") != 0)
         return; /* it is not installed */
 
-    STORY(open_path, "wide => bad trace: wide needs more than 64 MiB of memory [...]\n"
-                     "$ xz -9 < A.log > wide\n"
-                     "wide => [...], 6000 lines, 0 damaged, [...]\n");
+    SCRIPT(open_path, "wide => bad trace: wide needs more than 64 MiB of memory [...]\n"
+                      "$ xz -9 < A.log > wide\n"
+                      "wide => [...], 6000 lines, 0 damaged, [...]\n");
 }
 
 static bool accepts(const char *line) {
@@ -340,25 +340,25 @@ TEST(the_facts_have_a_limit_to_which_repetitions_do_not_count) {
 }
 
 TEST(a_folder_is_read_recursively_and_each_file_once) {
-    STORY(open_path,
-          "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp zstd f/b/e.log.1; tail A.log > f/b/e.log\n"
-          "$ cp A.log f/truth.csv; tail -c 3000 zstd > f/db\n"
-          "$ ln -s e.log f/a/link.log; ln -s .. f/b/up; mkfifo f/pipe\n"
-          "f/ => f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/b/up -f/db -f/pipe -f/truth.csv 3[...]");
+    SCRIPT(open_path,
+           "$ mkdir -p f/a f/b; cp A.log f/a/e.log; cp zstd f/b/e.log.1; tail A.log > f/b/e.log\n"
+           "$ cp A.log f/truth.csv; tail -c 3000 zstd > f/db\n"
+           "$ ln -s e.log f/a/link.log; ln -s .. f/b/up; mkfifo f/pipe\n"
+           "f/ => f/a/e.log=a f/b/e.log.1=b f/b/e.log=b -f/b/up -f/db -f/pipe -f/truth.csv 3[...]");
 }
 
 TEST(a_copy_of_a_log_does_not_count_even_if_it_is_shorter) {
-    STORY(open_path, "$ mkdir c; head -n 700 A.log > c/A.log; cp A.log c/A.txt; cp zstd c/A.zst\n"
-                     "$ cp A.log c/B.log; sed '2,$s/$/ x/' A.log > c/B.x.log\n"
-                     "c => c/A.txt=A c/B.log=B c/B.x.log=B 3 logs, 18000 lines, [...]\n");
+    SCRIPT(open_path, "$ mkdir c; head -n 700 A.log > c/A.log; cp A.log c/A.txt; cp zstd c/A.zst\n"
+                      "$ cp A.log c/B.log; sed '2,$s/$/ x/' A.log > c/B.x.log\n"
+                      "c => c/A.txt=A c/B.log=B c/B.x.log=B 3 logs, 18000 lines, [...]\n");
 }
 
 TEST(a_part_of_a_log_without_a_zone_has_that_of_the_part_before_it) {
-    STORY(open_path, "$ mkdir zones; echo '2024-03-05 02:00:09 begins' > zones/A.log\n"
-                     "$ cp zones/A.log zones/B.log\n"
-                     "$ printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > zones/A.log.1\n"
-                     "zones => zones/A.log.1=A zones/A.log=A zones/B.log=B [...]\n");
+    SCRIPT(open_path, "$ mkdir zones; echo '2024-03-05 02:00:09 begins' > zones/A.log\n"
+                      "$ cp zones/A.log zones/B.log\n"
+                      "$ printf '2024-03-05 02:00:00%s x\\n' ' +02:00' '' > zones/A.log.1\n"
+                      "zones => zones/A.log.1=A zones/A.log=A zones/B.log=B [...]\n");
     const struct log *logs = reader->facts.logs;
-    assert_true(logs[1].zoned && logs[1].zone_s == 7200 && !logs[2].zoned);
+    assert_true(logs[1].has_zone && logs[1].zone_s == 7200 && !logs[2].has_zone);
     assert_int_equal(ms_of(logs[1].facts->line.at.from_us), 9000);
 }

@@ -63,7 +63,7 @@ TEST(an_unknown_system_gets_the_rules_that_fit_its_lines) {
     assert_string_equal(match(NO_REPLICA).rules, "redis");
 }
 
-TEST(lines_are_equal_whatever_their_numbers_but_not_whatever_their_peers) {
+TEST(lines_that_differ_in_numbers_are_equal_but_lines_that_differ_in_peers_are_not) {
     use("etcd");
     const uint32_t key = match("raft2025/03/03 01:00:00 INFO: a1b2 became candidate at term 3").key;
     assert_int_equal(match("raft2025/03/03 01:00:02 INFO: a1b2 became candidate at term 4").key,
@@ -82,6 +82,7 @@ TEST(a_long_line_is_shortened_around_its_match_and_has_no_password) {
     use("redis");
 
     const struct line_match found = match(line.data);
-    assert_true(text_starts(found.text, "... state: Unable to AUTH to MASTER: password=****** "));
+    assert_true(
+        text_starts_with(found.text, "... state: Unable to AUTH to MASTER: password=****** "));
     assert_string_equal(found.text + strlen(found.text) - 3, "...");
 }

@@ -10,17 +10,17 @@ static struct names whole;
 static void named(const char *const *names) {
     uint8_t count = 0;
     for (; names[count] != NULL; count++)
-        text_copy(whole.of[count], NAME_BYTES, names[count]);
+        text_copy(whole.name[count], NAME_BYTES, names[count]);
     whole.count = count;
 }
 
 static const char *fitted(int cols) {
     static char buffer[NODES_MAX * (NAME_BYTES + 5)];
-    struct text text = text_in(buffer, sizeof buffer);
+    struct text text = text_init(buffer, sizeof buffer);
     struct names names;
     names_fit(&names, &whole, cols);
     for (int i = 0; i < names.count; i++)
-        text_addf(&text, "%s%s", i > 0 ? ", " : "", names.of[i]);
+        text_addf(&text, "%s%s", i > 0 ? ", " : "", names.name[i]);
     return buffer;
 }
 
@@ -43,9 +43,9 @@ static void assert_apart_at_any_width(void) {
         names_fit(&names, &whole, cols);
         assert_uint_in_range(names_cols(&names), 1, cols);
         for (int one = 0; one < names.count; one++) {
-            assert_null(strchr(names.of[one], '\033'));
+            assert_null(strchr(names.name[one], '\033'));
             for (int other = 0; other < one; other++) {
-                assert_string_not_equal(names.of[one], names.of[other]);
+                assert_string_not_equal(names.name[one], names.name[other]);
             }
         }
     }

@@ -24,15 +24,15 @@ TEST(the_title_has_the_name_of_the_subject) {
     document_free(&document);
 }
 
-TEST(an_own_fault_is_listed_with_its_help) {
+TEST(a_custom_fault_is_listed_with_its_help) {
     const struct event event = {
         .kind = EVENT_COMMAND,
         .node = NODE_NONE,
-        .command = { .kind = COMMAND_OWN, .own_info = &jam, .from = 0, .to = 1 },
+        .command = { .kind = COMMAND_CUSTOM, .custom_info = &jam, .from = 0, .to = 1 },
     };
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
-    run_record_event(record, &event);
+    run_record_on_event(record, &event);
     run_record_end(record, 1);
 
     struct document document = { 0 };

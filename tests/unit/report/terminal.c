@@ -49,7 +49,7 @@ TEST(each_kind_of_block_wraps_in_its_own_way) {
     } cases[] = {
         { BLOCK_PARAGRAPH, WORDS_80 " a", WORDS_80 "\na\n" },
         { BLOCK_PARAGRAPH, "a " WORD_104 " b", "a\n" WORD_104 "\nb\n" },
-        { BLOCK_REMARK, WORDS_80, "  " WORDS_53 "\n  " WORD_26 "\n" },
+        { BLOCK_NOTE, WORDS_80, "  " WORDS_53 "\n  " WORD_26 "\n" },
         { BLOCK_ITEM, WORDS_80, "- " WORDS_53 "\n  " WORD_26 "\n" },
         { BLOCK_QUOTE, WORDS_80, "  > " WORDS_53 "\n  > " WORD_26 "\n" },
         { BLOCK_QUOTE, "\033[2J", "  > \\u001b[2J\n" },
@@ -74,7 +74,7 @@ TEST(a_table_is_aligned_and_only_its_last_column_wraps) {
                               "  b          12\n");
 }
 
-TEST(a_last_cell_without_room_goes_below_its_row) {
+TEST(a_last_cell_that_does_not_fit_moves_below_its_row) {
     struct document document = { 0 };
     document_add(&document, BLOCK_LOG, "\t");
     document_add(&document, BLOCK_ROW, WORDS_53 "\tfits");

@@ -7,19 +7,20 @@
 static struct trace_header header;
 static struct timeline timeline;
 
-TEST(a_full_lane_joins_its_short_stretches_and_keeps_the_long_one) {
+TEST(a_full_lane_joins_its_short_intervals_and_keeps_the_long_one) {
     int count;
     timeline_init(&timeline, &header);
-    timeline_set(&timeline, 0, (struct lane_stretch){ 0, LANE_DOWN, 0 });
-    for (int i = 0; i < 5 * TIMELINE_STRETCHES_MAX; i++)
-        timeline_set(&timeline, 0,
-                     (struct lane_stretch){ US_PER_S + i, i % 2 ? LANE_LEADER : LANE_FOLLOWER, 0 });
+    timeline_set(&timeline, 0, (struct lane_interval){ 0, LANE_DOWN, 0 });
+    for (int i = 0; i < 5 * TIMELINE_INTERVALS_MAX; i++)
+        timeline_set(
+            &timeline, 0,
+            (struct lane_interval){ US_PER_S + i, i % 2 ? LANE_LEADER : LANE_FOLLOWER, 0 });
 
-    const struct lane_stretch *stretch = timeline_stretches(&timeline, 0, &count);
-    assert_uint_in_range(count, 3, TIMELINE_STRETCHES_MAX);
-    assert_int_equal(stretch[0].state, LANE_DOWN);
-    assert_int_equal(stretch[1].state, LANE_MIXED);
-    assert_int_equal(stretch[1].from_us, US_PER_S);
+    const struct lane_interval *interval = timeline_intervals(&timeline, 0, &count);
+    assert_uint_in_range(count, 3, TIMELINE_INTERVALS_MAX);
+    assert_int_equal(interval[0].state, LANE_DOWN);
+    assert_int_equal(interval[1].state, LANE_MIXED);
+    assert_int_equal(interval[1].from_us, US_PER_S);
     timeline_free(&timeline);
 }
 
@@ -31,7 +32,7 @@ TEST(marks_that_are_joined_are_still_counted) {
 
     const struct timeline_mark *mark = timeline_marks(&timeline, &count);
     for (int i = 0; i < count; i++)
-        sum += 1 + (int)mark[i].others;
+        sum += 1 + (int)mark[i].merged_count;
     assert_uint_in_range(count, 1, TIMELINE_MARKS_MAX);
     assert_int_equal(sum, 5 * TIMELINE_MARKS_MAX);
     timeline_free(&timeline);

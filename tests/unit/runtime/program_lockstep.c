@@ -58,7 +58,7 @@ AFTER_EACH_TEST {
     pool_close(launcher.pool);
     launcher.pool = NULL;
     close_launcher();
-    launcher.started = 0;
+    launcher.folder_count = 0;
 }
 
 static void put(struct event_sink *sink, const struct event *event) {
@@ -79,22 +79,23 @@ static void begin(struct record *record, const char *node, uint64_t seed, enum l
 /* "100 kill A; 400": commands at their milliseconds, and the end of the run. */
 static void finish(const char *steps) {
     for (;;) {
-        const int64_t until_us = take_number(&steps) * MS;
-        while (sim_step(sim, until_us, sim->ring.sink))
+        const int64_t until_us = consume_number(&steps) * MS;
+        while (sim_step(sim, until_us, sim->network.sink))
             continue;
         if (*steps == '\0')
             break;
         struct command command;
         const int length = (int)strcspn(steps, ";");
         assert_true(command_parse(text_temp("%.*s", length, steps), NODES, &command));
-        sim_command(sim, &command, sim->ring.sink);
+        sim_command(sim, &command, sim->network.sink);
         steps += length + 1;
     }
-    sim->ring.kind->close(&sim->ring);
+    sim->network.kind->close(&sim->network);
     free(sim);
 }
 
-static void play(struct record *record, const char *node, uint64_t seed, enum lockstep_kind kind) {
+static void run_node(struct record *record, const char *node, uint64_t seed,
+                     enum lockstep_kind kind) {
     begin(record, node, seed, kind);
     finish(faults);
 }
@@ -123,7 +124,7 @@ static int count(const struct record *record, enum event_kind kind) {
 
 static const char *errors(const struct record *record) {
     static char bytes[4000];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     for (const struct event *event = record->event; event < record->event + record->count; event++)
         if (event->kind == EVENT_ERROR)
             text_addf(&out, "%s\n", event->detail);
@@ -133,18 +134,18 @@ static const char *errors(const struct record *record) {
 /* ---- the same again ---- */
 
 TEST(the_same_seed_gives_the_same_events_and_another_seed_others) {
-    play(&first, plain, 1, LOCKSTEP_TWINS);
+    run_node(&first, plain, 1, LOCKSTEP_CHECK_DETERMINISM);
     EXPECT_TEXT(errors(&first), "");
     assert_true(count(&first, EVENT_DELIVER) > 10);
-    play(&second, plain, 1, LOCKSTEP_PLAIN);
+    run_node(&second, plain, 1, LOCKSTEP_PLAIN);
     assert_same_runs();
-    play(&second, plain, 2, LOCKSTEP_PLAIN);
+    run_node(&second, plain, 2, LOCKSTEP_PLAIN);
     assert_int_not_equal(first.event[first.count / 2].t_us, second.event[first.count / 2].t_us);
 }
 
 TEST(a_node_may_ignore_resign) {
-    static const char deaf[] = NODE("has '\"resign\"' && continue");
-    begin(&first, deaf, 4, LOCKSTEP_PLAIN);
+    static const char unresponsive[] = NODE("has '\"resign\"' && continue");
+    begin(&first, unresponsive, 4, LOCKSTEP_PLAIN);
     finish("100 resign A; 200 resign A; 300 resign A; 400");
     EXPECT_TEXT(errors(&first), "");
 }
@@ -152,35 +153,35 @@ TEST(a_node_may_ignore_resign) {
 /* ---- reused processes ---- */
 
 /* Plays the same run twice with a pool, and returns that. */
-static struct process_pool *play_twice(const char *node) {
+static struct process_pool *run_twice(const char *node) {
     the_launcher()->pool = pool_open();
-    play(&first, node, 1, LOCKSTEP_PLAIN);
-    play(&second, node, 1, LOCKSTEP_PLAIN);
+    run_node(&first, node, 1, LOCKSTEP_PLAIN);
+    run_node(&second, node, 1, LOCKSTEP_PLAIN);
     EXPECT_TEXT(errors(&second), "");
     assert_same_runs();
     return launcher.pool;
 }
 
 TEST(a_process_is_reused_but_not_within_its_run) {
-    assert_int_equal(pool_obstacle(play_twice(plain)), OBSTACLE_NONE);
+    assert_int_equal(pool_blocker(run_twice(plain)), BLOCKER_NONE);
     assert_true(count(&first, EVENT_START) > NODES);
-    assert_int_equal(launcher.started, count(&first, EVENT_START));
+    assert_int_equal(launcher.folder_count, count(&first, EVENT_START));
 }
 
-TEST(a_probe_keeps_a_process_that_remembers_out_of_the_run) {
-    struct process_pool *pool = play_twice(NODE("n=$((n + 1)) seed=$n"));
-    assert_int_equal(pool_obstacle(pool), OBSTACLE_LEFTOVER);
+TEST(a_probe_excludes_a_process_that_retains_state) {
+    struct process_pool *pool = run_twice(NODE("n=$((n + 1)) seed=$n"));
+    assert_int_equal(pool_blocker(pool), BLOCKER_LEAKED_STATE);
     assert_false(pool_is_tainted(pool));
 }
 
 TEST(a_process_may_exit_at_a_second_init) {
     static const char node[] = NODE("has '\"init\"' && [ $((n += 1)) = 2 ] && exit 1");
-    assert_int_equal(pool_obstacle(play_twice(node)), OBSTACLE_LEFTOVER);
+    assert_int_equal(pool_blocker(run_twice(node)), BLOCKER_LEAKED_STATE);
 }
 
 TEST(a_process_may_hang_at_a_second_init) {
     static const char node[] = NODE("has '\"init\"' && [ $((n += 1)) = 2 ] && sleep 600");
-    assert_int_equal(pool_obstacle(play_twice(node)), OBSTACLE_LEFTOVER);
+    assert_int_equal(pool_blocker(run_twice(node)), BLOCKER_LEAKED_STATE);
 }
 
 TEST(a_process_that_leaks_memory_is_replaced) {
@@ -190,16 +191,16 @@ TEST(a_process_that_leaks_memory_is_replaced) {
         begin(&first, node, 1, LOCKSTEP_PLAIN);
         finish("1");
     }
-    assert_true(launcher.started > NODES);
+    assert_true(launcher.folder_count > NODES);
 }
 
 TEST(files_stay_with_their_node_and_end_all_reuse) {
     static const char node[] =
         NODE("has '\"life\":1' && : > $NODE_DIR/file; [ -e $NODE_DIR/file ] || exit 1");
-    assert_int_equal(pool_obstacle(play_twice(node)), OBSTACLE_FILES);
+    assert_int_equal(pool_blocker(run_twice(node)), BLOCKER_FILES);
 }
 
-TEST(an_audit_sees_a_variable_that_only_an_earlier_life_has_set) {
+TEST(an_audit_sees_a_variable_that_only_an_earlier_incarnation_has_set) {
     static const char node[] = NODE("has '\"wake\"' && woke=1; has '\"resign\"' && seed=1$woke");
     the_launcher()->pool = pool_open();
     for (uint64_t seed = 1; seed <= 2; seed++) {
@@ -217,7 +218,7 @@ TEST(an_audit_sees_a_variable_that_only_an_earlier_life_has_set) {
 
 TEST(a_slow_store_delays_what_the_node_sends_after_it_and_what_it_receives) {
     int64_t stored_us[NODES] = { 0 }, woken_us[NODES] = { 0 };
-    begin(&first, with_memory, 1, LOCKSTEP_TWINS);
+    begin(&first, with_memory, 1, LOCKSTEP_CHECK_DETERMINISM);
     finish("0 disk A slow 30ms; 400");
     EXPECT_TEXT(errors(&first), "");
     for (const struct event *event = first.event; event < first.event + first.count; event++) {
@@ -244,8 +245,8 @@ TEST(a_kill_during_a_store_loses_the_value_and_the_messages_after_it) {
 }
 
 TEST(a_kill_mid_answer_comes_after_any_line_but_the_last) {
-    static const char *const answers[] = { "store stop", "store send stop",
-                                           "store send send stop" };
+    static const char *const responses[] = { "store stop", "store send stop",
+                                             "store send send stop" };
     unsigned seen = 0;
     for (uint64_t seed = 1; seed <= 24; seed++) {
         struct text last = text_local(100);
@@ -253,14 +254,14 @@ TEST(a_kill_mid_answer_comes_after_any_line_but_the_last) {
         finish("0 kill B C; 0 kill A mid-answer; 3000");
         for (const struct event *event = first.event; event < first.event + first.count; event++) {
             if (event->kind == EVENT_ALARM)
-                last = text_in(last.data, last.bytes);
+                last = text_init(last.data, last.capacity);
             else if (event->node == A && event->kind != EVENT_DROP)
                 text_addf(&last, "%s%s", last.length > 0 ? " " : "", event_name(event));
         }
         unsigned which = 0;
-        while (which < 2 && !text_equal(last.data, answers[which]))
+        while (which < 2 && !text_equal(last.data, responses[which]))
             which++;
-        EXPECT_TEXT(last.data, answers[which]);
+        EXPECT_TEXT(last.data, responses[which]);
         seen |= 1u << which;
     }
     assert_int_equal(seen, 7);
@@ -268,20 +269,21 @@ TEST(a_kill_mid_answer_comes_after_any_line_but_the_last) {
 
 /* ---- programs that do not repeat themselves ---- */
 
-TEST(randomness_of_its_own_is_reported_once) {
-    play(&first, NODE("seed=$$"), 1, LOCKSTEP_TWINS);
+TEST(unseeded_randomness_is_reported_once) {
+    run_node(&first, NODE("seed=$$"), 1, LOCKSTEP_CHECK_DETERMINISM);
     EXPECT_TEXT(errors(&first), "A is not repeatable: at [...] of its \"state\" was [...]");
     assert_int_equal(count(&first, EVENT_ERROR), 1);
 }
 
 TEST(a_counter_that_is_missing_from_the_memory_is_reported) {
-    play(&first, NODE(WITH_MEMORY "has memory && n=0; n=$((n + 1)) seed=$n"), 1, LOCKSTEP_TWINS);
+    run_node(&first, NODE(WITH_MEMORY "has memory && n=0; n=$((n + 1)) seed=$n"), 1,
+             LOCKSTEP_CHECK_DETERMINISM);
     EXPECT_TEXT(errors(&first), "[...]from its \"memory\" alone[...]");
 }
 
 /* If the second one comes late it counts as the next answer, so there may be other errors. */
 TEST(a_second_state_is_reported_once) {
-    play(&first, NODE("after='send ringleader state'"), 1, LOCKSTEP_TWINS);
+    run_node(&first, NODE("after='send ringleader state'"), 1, LOCKSTEP_CHECK_DETERMINISM);
     const char *found = strstr(errors(&first), "writes more after its \"state\"");
     assert_non_null(found);
     assert_null(strstr(found + 1, "writes more after its \"state\""));
@@ -290,12 +292,14 @@ TEST(a_second_state_is_reported_once) {
 /* ---- the search ---- */
 
 /* With one kill, of nodes that answer each line like this and then with a state. */
-static struct cache *explore(uint8_t nodes, bool symmetry, const char *answer) {
+static struct cache *explore(uint8_t nodes, bool symmetry, const char *response) {
     static char script[600];
-    const struct search_limits limits = { .jobs = 1, .states_max = 1000, .memory_max = SIZE_MAX };
+    const struct search_limits limits = { .jobs = 1,
+                                          .states_max = 1000,
+                                          .memory_max_bytes = SIZE_MAX };
     snprintf(script, sizeof script,
              "%swhile read -r line; do %s\nsend ringleader state '\"memory\":0'$more; done", SHELL,
-             answer);
+             response);
     program_check_close(&check);
     check = (struct program_check){
         .header = { .engine = ENGINE_CHECK,
@@ -307,7 +311,7 @@ static struct cache *explore(uint8_t nodes, bool symmetry, const char *answer) {
                     .highest_term = 2,
                     .channel = 2,
                     .properties = UINT32_MAX,
-                    .symmetry = symmetry },
+                    .uses_symmetry = symmetry },
     };
     assert_int_equal(program_check_run(&check, script, the_launcher(), &limits, &info), ERR_NONE);
     return &check.explorer->cache;
@@ -317,12 +321,12 @@ static struct cache *explore(uint8_t nodes, bool symmetry, const char *answer) {
 /* The first spelling of the same value.  ' is a double quote; `renamed` turns A B C into B C A. */
 static void look_up(const char *line, struct text *out) {
     static const uint8_t rotation[NODES_MAX] = { 1, 2, 0 };
-    const bool renamed = take(&line, "renamed");
+    const bool renamed = consume(&line, "renamed");
     char *json = text_temp("%s", line);
     for (char *at = json; (at = strchr(at, '\'')) != NULL;)
         *at = '"';
     struct cache *cache = &check.explorer->cache;
-    const uint16_t index = cache_value(cache, json, renamed ? rotation : NULL);
+    const uint16_t index = cache_intern_value(cache, json, renamed ? rotation : NULL);
     text_add(out, cache->value[index]);
     for (char *at = out->data; (at = strchr(at, '"')) != NULL;)
         *at = '\'';
@@ -330,13 +334,14 @@ static void look_up(const char *line, struct text *out) {
 
 TEST(memories_are_equal_whatever_the_order_of_their_keys_and_only_names_are_renamed) {
     explore(3, false, ":");
-    STORY(look_up, "{'a': [1, 2], 'b': {'x': null, 'y': ''}} => {'a':[1,2],'b':{'x':null,'y':''}}\n"
-                   "{'b':{'y':'','x':null},'a':[1,2]}        => {'a':[1,2],'b':{'x':null,'y':''}}\n"
-                   "{'a':[2,1],'b':{'x':null,'y':''}}        => {'a':[2,1],'b':{'x':null,'y':''}}\n"
-                   "{'a':[1,2],'b':{'y':null,'x':''}}        => {'a':[1,2],'b':{'y':null,'x':''}}\n"
-                   "[]                                       => []\n"
-                   "{}                                       => {}\n"
-                   "renamed {'A':['B','AB','D'],'C':'A'}     => {'B':['C','AB','D'],'A':'B'}\n");
+    SCRIPT(look_up,
+           "{'a': [1, 2], 'b': {'x': null, 'y': ''}} => {'a':[1,2],'b':{'x':null,'y':''}}\n"
+           "{'b':{'y':'','x':null},'a':[1,2]}        => {'a':[1,2],'b':{'x':null,'y':''}}\n"
+           "{'a':[2,1],'b':{'x':null,'y':''}}        => {'a':[2,1],'b':{'x':null,'y':''}}\n"
+           "{'a':[1,2],'b':{'y':null,'x':''}}        => {'a':[1,2],'b':{'y':null,'x':''}}\n"
+           "[]                                       => []\n"
+           "{}                                       => {}\n"
+           "renamed {'A':['B','AB','D'],'C':'A'}     => {'B':['C','AB','D'],'A':'B'}\n");
 }
 
 TEST(a_node_can_crash_between_any_two_things_that_it_does) {
@@ -344,11 +349,12 @@ TEST(a_node_can_crash_between_any_two_things_that_it_does) {
     struct cache *cache = explore(3, false, "send B one; " STORE "; send B two; send C three");
     const struct step *step = &cache->step[cache_first_step(cache, A)];
     struct text out = text_local(300);
-    for (uint32_t i = 0; i < step->outcomes; i++) {
+    for (uint32_t i = 0; i < step->outcome_count; i++) {
         const struct local *after = &cache->local[step->outcome[i].local];
         for (int k = 0; k < 4; k++)
-            text_add(&out, step->outcome[i].done >> k & 1 ? done[k] : "");
-        text_addf(&out, "%s%s\n", after->alive ? "lives" : "dies", after->stored ? ", stored" : "");
+            text_add(&out, step->outcome[i].done_mask >> k & 1 ? done[k] : "");
+        text_addf(&out, "%s%s\n", after->is_alive ? "lives" : "dies",
+                  after->stored ? ", stored" : "");
     }
     EXPECT_TEXT(out.data, "to-B store to-B to-C lives, stored\n"
                           "to-B dies\n"
@@ -362,14 +368,14 @@ TEST(states_that_differ_only_in_names_count_once_unless_a_node_acts_on_its_name)
     explore(2, false, ":");
     assert_int_equal(check.stats.states, 4);
     explore(2, true, ":");
-    assert_true(check.symmetric && check.stats.states == 3);
+    assert_true(check.used_symmetry && check.stats.states == 3);
     explore(2, true, "has '\"dest\":\"A\"' && " STORE);
-    assert_true(!check.symmetric && check.stats.states == 4);
+    assert_true(!check.used_symmetry && check.stats.states == 4);
 }
 
 TEST(the_search_finds_a_counter_that_is_missing_from_the_memory) {
     explore(2, true,
             "more=',\"wake_in_ms\":1'; n=$((n + 1)); has init && n=0; [ $n != 2 ] || send B hello");
-    assert_true(check.forgets);
+    assert_true(check.has_memory_gap);
     EXPECT_TEXT(check.gap.input, "\"wake\"");
 }

@@ -20,43 +20,43 @@ AFTER_EACH_TEST {
 }
 
 /* "$ COMMAND" starts it and "> LINE" writes to it.  Then, as for "...", the next thing is read. */
-static void talk(const char *step, struct text *out) {
+static void interact(const char *step, struct text *out) {
     const char *line;
     size_t length;
-    if (take(&step, "$"))
+    if (consume(&step, "$"))
         assert_false(process_start(&process, the_launcher(), step, &info));
-    else if (take(&step, ">"))
+    else if (consume(&step, ">"))
         assert_true(process_write_line(&process, step, strlen(step)));
 
-    enum process_read got;
+    enum process_read_result got;
     for (int ms = 0; ms < TIMEOUT_MS; ms++) {
         got = process_read_line(&process, &line, &length);
-        if (got == PROCESS_LONG && out->length == 0)
+        if (got == PROCESS_LINE_TOO_LONG && out->length == 0)
             text_add(out, "too long, then ");
-        if (got == PROCESS_LINE || got == PROCESS_ENDED)
+        if (got == PROCESS_LINE || got == PROCESS_EXITED)
             break;
         (void)sys_poll(&(struct pollfd){ .fd = process.out, .events = POLLIN }, 1, NS_PER_MS);
     }
     if (got == PROCESS_LINE)
         text_addf(out, "`%.*s`", (int)length, line);
-    if (got == PROCESS_ENDED)
+    if (got == PROCESS_EXITED)
         process_describe_exit(&process, out);
 }
 
 TEST(lines_arrive_whole_and_one_that_is_too_long_is_skipped) {
-    STORY(talk, "$ printf 'one\\r\\n\\nhal'; read -r a; echo \"f $a\"; printf rest => `one`\n"
-                "... => ``\n"
-                "> x => `half x`\n"
-                "... => status 0\n"
-                "$ printf '%0100000d\\n' 0; echo short => too long, then `short`\n"
-                "... => status 0\n");
+    SCRIPT(interact, "$ printf 'one\\r\\n\\nhal'; read -r a; echo \"f $a\"; printf rest => `one`\n"
+                     "... => ``\n"
+                     "> x => `half x`\n"
+                     "... => status 0\n"
+                     "$ printf '%0100000d\\n' 0; echo short => too long, then `short`\n"
+                     "... => status 0\n");
 }
 
-TEST(an_exit_is_described_by_its_status_and_the_last_line_of_this_life) {
-    STORY(talk, "$ echo 'no luck' >&2; exit 3     => status 3; its last output: no luck\n"
-                "$ exit 4                         => status 4\n"
-                "$ kill -KILL $$                  => signal 9 (Killed)\n"
-                "$ sh -c 'kill -KILL $$'; exit $? => signal 9 (Killed)[...]\n");
+TEST(an_exit_is_described_by_its_status_and_the_last_line_of_this_incarnation) {
+    SCRIPT(interact, "$ echo 'no luck' >&2; exit 3     => status 3; its last output: no luck\n"
+                     "$ exit 4                         => status 4\n"
+                     "$ kill -KILL $$                  => signal 9 (Killed)\n"
+                     "$ sh -c 'kill -KILL $$'; exit $? => signal 9 (Killed)[...]\n");
 }
 
 static void ignore_signal(int number) {}
@@ -95,15 +95,16 @@ TEST(ctrl_z_during_its_start_does_not_stop_a_program) {
 /* Children in the program's group, in their own, and one whose parent has gone.  They and nobody
  * else hold the pipe open; they open it through /proc, since process_start() closes all others. */
 static void start_family(int held) {
-    STORY(talk, text_temp("$ exec 9> /proc/%ld/fd/%d || exit 1; sleep 1000 & setsid sleep 1000 & "
-                          "(setsid sleep 1000 &); trap '' HUP TERM; echo up; "
-                          "while :; do sleep 1000; done => `up`",
-                          (long)getpid(), held));
+    SCRIPT(interact,
+           text_temp("$ exec 9> /proc/%ld/fd/%d || exit 1; sleep 1000 & setsid sleep 1000 & "
+                     "(setsid sleep 1000 &); trap '' HUP TERM; echo up; "
+                     "while :; do sleep 1000; done => `up`",
+                     (long)getpid(), held));
 }
 
 static bool all_are_gone(int fd, int timeout_ms) {
-    struct pollfd look = { .fd = fd, .events = POLLIN };
-    return poll(&look, 1, timeout_ms) == 1 && (look.revents & POLLHUP) != 0;
+    struct pollfd poll_fd = { .fd = fd, .events = POLLIN };
+    return poll(&poll_fd, 1, timeout_ms) == 1 && (poll_fd.revents & POLLHUP) != 0;
 }
 
 static void need_linux(void) {

@@ -40,7 +40,7 @@ static void start_nodes(uint8_t nodes, const char *a, const char *others) {
     snprintf(script, sizeof script, "%sif is A; then %s\nelse %s\nfi", functions, a, others);
     header = header_of_programs(nodes, US_PER_MS, 1);
     watch(&header);
-    if (live_open(&header, script, the_launcher(), &cluster, &info))
+    if (realtime_open(&header, script, the_launcher(), &cluster, &info))
         fail_msg("%s", info.text);
 }
 
@@ -57,8 +57,9 @@ AFTER_EACH_TEST {
 static const struct host *host(void) {
     static struct host copy;
     assert_true(cluster_begin_step(cluster));
-    memcpy(copy.node, ((struct host *)cluster->ring)->node, sizeof copy.node);
-    memcpy(copy.waiting, ((struct host *)cluster->ring)->waiting, sizeof copy.waiting);
+    memcpy(copy.node, ((struct host *)cluster->network)->node, sizeof copy.node);
+    memcpy(copy.queued_bytes, ((struct host *)cluster->network)->queued_bytes,
+           sizeof copy.queued_bytes);
     cluster_end_step(cluster);
     return &copy;
 }
@@ -68,23 +69,23 @@ static void a_fails_with(const char *message) {
     EXPECT_TEXT(event.detail, message);
 }
 
-static void is_refused_with(const char *message) {
-    enum engine_answer answer;
-    while ((answer = cluster_take(cluster, TIME_NEVER, &event)) != ENGINE_END) {
-        if (answer == ENGINE_EVENT)
+static void assert_rejected_with(const char *message) {
+    enum engine_status status;
+    while ((status = cluster_next_event(cluster, TIME_NEVER, &event)) != ENGINE_END) {
+        if (status == ENGINE_EVENT)
             assert_int_not_equal(event.kind, EVENT_ERROR);
         else
             (void)cluster_wait(cluster, TIME_NEVER);
     }
 
-    assert_int_equal(cluster->ring->err, ERR_NO_START);
-    EXPECT_TEXT(cluster->ring->info.text, message);
-    cluster->ring->err = ERR_NONE;
+    assert_int_equal(cluster->network->err, ERR_START_FAILED);
+    EXPECT_TEXT(cluster->network->info.text, message);
+    cluster->network->err = ERR_NONE;
 }
 
 /* ---- starting and ending ---- */
 
-TEST(what_is_sent_before_all_are_ready_counts_at_time_0_after_the_starts) {
+TEST(messages_sent_before_all_are_ready_count_at_time_0_after_the_starts) {
     start_nodes(3, "send B early; ready; send C late; listen", "sleep 0.3; ready; listen");
     FOR_EACH (expected, "A start", "B start", "C start", "A send early")
         EXPECT_TEXT(next_event(), expected);
@@ -93,7 +94,7 @@ TEST(what_is_sent_before_all_are_ready_counts_at_time_0_after_the_starts) {
     assert_true(event.t_us >= US_PER_MS);
 }
 
-TEST(a_command_given_before_all_are_ready_is_carried_out_at_time_0) {
+TEST(a_command_submitted_before_all_are_ready_is_executed_at_time_0) {
     start_a("sleep 0.2; ready; listen");
     submit("kill B");
     wait_for("C start");
@@ -120,10 +121,10 @@ TEST(a_killed_node_returns_with_what_it_has_stored) {
 TEST(an_exit_is_reported_with_its_last_line_even_if_children_hold_its_stdout) {
     start_a("ready; send B hello; sleep 1000 & setsid sleep 1000 & echo 'no luck' >&2; exit 3");
     a_fails_with("A ended by itself with status 3; its last output: no luck");
-    assert_true(event.ended);
+    assert_true(event.has_exited);
     wait_for("A stop");
     struct text last = text_local(100), path = text_local(300);
-    cluster->ring->kind->last_stderr(cluster->ring, A, &last, &path);
+    cluster->network->kind->last_stderr(cluster->network, A, &last, &path);
     EXPECT_TEXT(last.data, "no luck");
     assert_int_equal(access(path.data, R_OK), 0);
     submit("revive A");
@@ -133,7 +134,8 @@ TEST(an_exit_is_reported_with_its_last_line_even_if_children_hold_its_stdout) {
 
 TEST(a_program_that_ends_right_after_init_ok_has_not_started) {
     start_a("ready; echo 'no luck' >&2; exit 3");
-    is_refused_with("the program cannot start: it ended with status 3; its last output: no luck");
+    assert_rejected_with(
+        "the program cannot start: it ended with status 3; its last output: no luck");
 }
 
 static atomic_int hints;
@@ -144,9 +146,9 @@ static void count_hint(void) {
 
 TEST(a_node_that_does_not_flush_gets_a_hint) {
     start_a("cat > /dev/null; ready");
-    launcher.slow_init = count_hint;
-    clock_pass(10 * US_PER_S);
-    is_refused_with(
+    launcher.on_slow_init = count_hint;
+    clock_advance(10 * US_PER_S);
+    assert_rejected_with(
         "the program has not answered [...]\n[...]flush stdout[...]\n[...]--works[...]");
     assert_int_equal(hints, 1);
 }
@@ -157,7 +159,7 @@ TEST(init_must_be_answered_after_a_restart_too) {
     submit("kill A");
     submit("revive A");
     run_for(100 * US_PER_MS);
-    clock_pass(10 * US_PER_S);
+    clock_advance(10 * US_PER_S);
     a_fails_with("A did not answer \"init\" with \"init_ok\" within 10 s");
     wait_for("A stop");
 }
@@ -179,7 +181,7 @@ TEST(a_paused_node_does_nothing_until_it_resumes) {
     wait_for("A send tick");
     submit("pause A");
     wait_for("A pause");
-    assert_true(host()->node[A].process.frozen);
+    assert_true(host()->node[A].process.is_stopped);
     const unsigned ticks = TOTAL(EVENT_SEND);
     run_for(300 * US_PER_MS);
     assert_int_equal(TOTAL(EVENT_SEND), ticks);
@@ -187,14 +189,14 @@ TEST(a_paused_node_does_nothing_until_it_resumes) {
     wait_for("A send tick");
 }
 
-TEST(a_pause_freezes_a_program_that_has_its_own_clock) {
+TEST(a_pause_suspends_a_program_that_has_its_own_clock) {
     start_a("ready; tick");
     wait_for("A send tick");
     run_for(400 * US_PER_MS);
     cluster_pause(cluster, true);
-    for (int i = 0; i < 3000 && !host()->node[A].process.frozen; i++)
+    for (int i = 0; i < 3000 && !host()->node[A].process.is_stopped; i++)
         sleep_ms(10);
-    assert_true(host()->node[A].process.frozen);
+    assert_true(host()->node[A].process.is_stopped);
     sleep_ms(300); /* for the ticks that are in its pipe */
     const int64_t paused_us = cluster_now_us(cluster);
     run_to(paused_us);
@@ -213,14 +215,14 @@ TEST(a_pause_freezes_a_program_that_has_its_own_clock) {
     wait_for("A send tick");
 }
 
-TEST(a_program_that_asks_to_be_woken_lives_by_the_clock_of_the_cluster) {
+TEST(a_program_that_requests_wake_ups_follows_the_cluster_clock) {
     start_a("ready; wake_me; while read -r line; do wake_me; done");
     for (int i = 0; i < 20; i++)
         wait_for("A alarm");
     assert_true(event.t_us >= 20 * 20 * US_PER_MS);
     cluster_pause(cluster, true);
     sleep_ms(100);
-    assert_false(host()->node[A].process.frozen);
+    assert_false(host()->node[A].process.is_stopped);
     submit("drift A 50%");
     wait_for("drift A 50%");
 }
@@ -239,10 +241,10 @@ TEST(a_speed_that_does_not_affect_all_programs_is_noted_once) {
     const int64_t settled_ns = sys_now_ns() + 200 * NS_PER_MS; /* at the earliest */
     wait_for("C start");
     assert_false(cluster_has_own_clocks(cluster) && sys_now_ns() < settled_ns);
-    cluster_speed(cluster, 500, TIME_NEVER, 0);
+    cluster_set_speed(cluster, 500, TIME_NEVER, 0);
     wait_for("note [...]speed does not reach A:[...]");
     assert_true(cluster_has_own_clocks(cluster));
-    cluster_speed(cluster, 2000, TIME_NEVER, 0);
+    cluster_set_speed(cluster, 2000, TIME_NEVER, 0);
     run_for(500 * US_PER_MS);
     assert_int_equal(TOTAL(EVENT_COMMAND), 1);
 }
@@ -250,51 +252,51 @@ TEST(a_speed_that_does_not_affect_all_programs_is_noted_once) {
 /* ---- a node that misbehaves holds nobody up ---- */
 
 /* A hop takes 1 ms.  The machine may be busy, but a flood would delay them without end. */
-static void b_and_c_play_on(void) {
+static void assert_b_and_c_continue(void) {
     const int64_t from_us = cluster_now_us(cluster);
     for (int i = 0; i < 100; i++)
         wait_for("[...] deliver ball");
     assert_true(event.t_us - from_us < 120 * US_PER_S);
 }
 
-TEST(a_flood_of_messages_holds_up_only_its_receiver) {
+TEST(a_flood_of_messages_delays_only_its_receiver) {
     start_nodes(4, "ready; flood D", "ready; ping_pong");
-    b_and_c_play_on();
+    assert_b_and_c_continue();
     if (counts[EVENT_ERROR][A] == 0)
         a_fails_with("A writes without a pause[...]");
-    b_and_c_play_on();
+    assert_b_and_c_continue();
 }
 
-TEST(an_endless_line_holds_nobody_up_and_is_not_kept) {
+TEST(an_endless_line_blocks_nobody_and_is_discarded) {
     start_nodes(3, "ready; tr '\\0' x < /dev/zero", "ready; ping_pong");
     a_fails_with("A wrote a line of more than 64 KB[...]");
-    b_and_c_play_on();
+    assert_b_and_c_continue();
     assert_true(host()->node[A].process.output.capacity < 1 << 20);
 }
 
-TEST(a_node_that_never_reads_is_stopped_and_holds_nobody_up) {
+TEST(a_node_that_never_reads_is_stopped_and_blocks_nobody) {
     start_nodes(3, "ready; exec sleep 1000", "ready; send A hello; ping_pong");
     a_fails_with("A has not read its stdin for 5 s[...]");
     wait_for("A stop");
-    b_and_c_play_on();
+    assert_b_and_c_continue();
 }
 
 /* A reads a byte now and then, so it lives however long the machine needs for 8 MB. */
-TEST(a_node_that_reads_too_slowly_holds_nobody_up) {
+TEST(a_node_that_reads_too_slowly_blocks_nobody) {
     start_nodes(3, "ready; while sleep 0.3; do dd bs=1 count=1 of=/dev/null; done",
                 "ready; fill='\"fill\":\"'$(printf %060000d 0)'\"'; send C ball\n"
                 "while read -r line; do send A much $fill; send C ball; done");
     a_fails_with("A does not read its stdin: 8 MB are unread[...]");
-    b_and_c_play_on();
+    assert_b_and_c_continue();
     assert_int_equal(counts[EVENT_STOP][A], 0);
 }
 
-TEST(a_link_to_a_paused_node_holds_only_so_much) {
+TEST(a_link_to_a_paused_node_has_a_limited_capacity) {
     start_a("ready; flood B");
     submit("pause B");
     wait_for("A drop");
-    assert_int_equal(event.reason, DROP_FULL);
-    assert_uint_in_range(host()->waiting[A][B], HOST_LINK_BYTES, HOST_LINK_BYTES + 2000);
+    assert_int_equal(event.drop_reason, DROP_FULL);
+    assert_uint_in_range(host()->queued_bytes[A][B], HOST_LINK_BYTES, HOST_LINK_BYTES + 2000);
     submit("kill B");
     wait_for("B stop");
     assert_true(counts[EVENT_DROP][B] > 2000);
@@ -307,7 +309,7 @@ TEST(too_few_descriptors_are_an_error_at_the_start_and_at_a_revival) {
     (void)the_launcher();
     for (rlim_t most = 3; cluster == NULL; most++) {
         assert_int_equal(setrlimit(RLIMIT_NOFILE, &(struct rlimit){ most, limit.rlim_max }), 0);
-        const enum err err = live_open(&header, "cat", &launcher, &cluster, &info);
+        const enum err err = realtime_open(&header, "cat", &launcher, &cluster, &info);
         assert_int_equal(setrlimit(RLIMIT_NOFILE, &limit), 0);
         assert_int_equal(err, cluster == NULL ? ERR_NO_FD : ERR_NONE);
     }
@@ -320,5 +322,5 @@ TEST(too_few_descriptors_are_an_error_at_the_start_and_at_a_revival) {
     submit("revive C");
     assert_int_equal(setrlimit(RLIMIT_NOFILE, &limit), 0);
     run_to(TIME_NEVER);
-    assert_int_equal(cluster->ring->err, ERR_NO_FD);
+    assert_int_equal(cluster->network->err, ERR_NO_FD);
 }

@@ -8,27 +8,27 @@ static void replace_all(char *text, char old, char new) {
         *text = new;
 }
 
-static struct answer answer_with(const char *line) {
-    struct answer answer = { .count = 0 };
+static struct response response_with(const char *line) {
+    struct response response = { .count = 0 };
     char json[300];
     text_copy(json, sizeof json, line);
     replace_all(json, '\'', '"');
 
-    (void)answer_add(&answer, "{}", 2);
+    (void)response_add_line(&response, "{}", 2);
     if (json[0] != '\0')
-        (void)answer_add(&answer, json, strlen(json));
-    return answer;
+        (void)response_add_line(&response, json, strlen(json));
+    return response;
 }
 
 static void differ(const char *first, const char *second, const char *expected) {
-    struct answer a = answer_with(first), b = answer_with(second);
-    struct text told = text_local(300);
-    contrast_answers(&a, &b, &told);
-    answer_free(&a);
-    answer_free(&b);
+    struct response a = response_with(first), b = response_with(second);
+    struct text reported = text_local(300);
+    response_diff_describe(&a, &b, &reported);
+    response_free(&a);
+    response_free(&b);
 
-    replace_all(told.data, '"', '\'');
-    EXPECT_TEXT(told.data, expected);
+    replace_all(reported.data, '"', '\'');
+    EXPECT_TEXT(reported.data, expected);
 }
 
 #define HI(fields) "{'dest':'B','body':{'type':'hi'," fields "}}"
@@ -57,7 +57,7 @@ TEST(equal_members_may_come_in_another_order) {
            "the order in `m` of its 'hi' was {'A':1,'B':2}, and {'B':2,'A':1}");
 }
 
-TEST(values_are_shown_where_they_differ_and_give_no_orders_to_a_terminal) {
+TEST(values_are_shown_where_they_differ_and_control_characters_are_escaped) {
     differ(HI("'s':'" DIGITS "x'"), HI("'s':'" DIGITS "y'"),
            "`s` of its 'hi' was ...0123456789x', and ...0123456789y'");
     differ(HI("'\\u001b':'\xc2\x9b'"), HI("'\\u001b':1"),

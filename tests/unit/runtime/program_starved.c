@@ -19,20 +19,20 @@
 #define SPIN "while :; do :; done"
 #define READY "send ringleader state; "
 
-static struct process program = { .in = -1, .out = -1 }, rival = { .in = -1, .out = -1 };
-static struct answer answer;
+static struct process program = { .in = -1, .out = -1 }, competitor = { .in = -1, .out = -1 };
+static struct response response;
 static int errors;
 
 AFTER_EACH_TEST {
     process_close(&program);
-    process_close(&rival);
-    answer_free(&answer);
+    process_close(&competitor);
+    response_free(&response);
     close_launcher();
 }
 
 /* The machine is not vouched for, and one answer is waited for at most so long. */
 static void wait_at_most(int64_t ms) {
-    the_launcher()->assumes_quiet = false;
+    the_launcher()->assumes_idle_machine = false;
     the_launcher()->wait_max_ns = ms * NS_PER_MS;
 }
 
@@ -40,18 +40,19 @@ static void wait_at_most(int64_t ms) {
 static void start(struct process *process, const char *command) {
     wait_at_most(60000);
     assert_int_equal(process_start(process, the_launcher(), command, &info), ERR_NONE);
-    assert_int_equal(answer_read(&answer, process, ANSWER_INIT_NS), ANSWER_WHOLE);
+    assert_int_equal(response_read(&response, process, RESPONSE_INIT_TIMEOUT_NS),
+                     RESPONSE_COMPLETE);
 }
 
 TEST(a_program_that_sleeps_or_spins_uses_up_its_time) {
     start(&program, SHELL READY "read -r line");
-    assert_int_equal(answer_read(&answer, &program, 150 * NS_PER_MS), ANSWER_SILENT);
-    start(&rival, SHELL READY SPIN);
-    assert_int_equal(answer_read(&answer, &rival, 150 * NS_PER_MS), ANSWER_SILENT);
+    assert_int_equal(response_read(&response, &program, 150 * NS_PER_MS), RESPONSE_TIMED_OUT);
+    start(&competitor, SHELL READY SPIN);
+    assert_int_equal(response_read(&response, &competitor, 150 * NS_PER_MS), RESPONSE_TIMED_OUT);
 }
 
 /* The program gets about a sixth of the core, and any other load leaves it even less. */
-TEST(a_program_that_waits_for_a_core_does_not) {
+TEST(a_program_that_waits_for_a_cpu_does_not_use_up_its_time) {
 #ifdef __linux__
     cpu_set_t all, one;
     CPU_ZERO(&one);
@@ -59,15 +60,15 @@ TEST(a_program_that_waits_for_a_core_does_not) {
     assert_int_equal(sched_getaffinity(0, sizeof all, &all), 0);
     assert_int_equal(sched_setaffinity(0, sizeof one, &one), 0);
     start(&program, SHELL READY "read -r line; " SPIN);
-    start(&rival, SHELL READY SPIN);
+    start(&competitor, SHELL READY SPIN);
     assert_int_equal(sched_setaffinity(0, sizeof all, &all), 0);
     assert_int_equal(setpriority(PRIO_PROCESS, (id_t)program.pid, getpriority(PRIO_PROCESS, 0) + 7),
                      0);
 
     assert_true(process_write_line(&program, "go", 2));
     wait_at_most(800);
-    assert_int_equal(answer_read(&answer, &program, 500 * NS_PER_MS), ANSWER_STARVED);
-    process_close(&rival); /* first, for even to die takes a core */
+    assert_int_equal(response_read(&response, &program, 500 * NS_PER_MS), RESPONSE_CPU_STARVED);
+    process_close(&competitor); /* first, for even to die takes a core */
 #endif
 }
 
@@ -84,31 +85,31 @@ static enum err start_run(void) {
     struct sim *sim;
     header.engine = ENGINE_SIM;
     errors = 0;
-    const enum err refusal = lockstep_open(&header, "cat > /dev/null", the_launcher(),
-                                           LOCKSTEP_PLAIN, &sink, &sim, &info);
-    if (refusal != ERR_NONE)
-        return refusal;
+    const enum err rejection = lockstep_open(&header, "cat > /dev/null", the_launcher(),
+                                             LOCKSTEP_PLAIN, &sink, &sim, &info);
+    if (rejection != ERR_NONE)
+        return rejection;
 
-    while (sim->ring.err == ERR_NONE && sim_step(sim, 1000, &sink))
+    while (sim->network.err == ERR_NONE && sim_step(sim, 1000, &sink))
         continue;
 
-    const enum err err = sim->ring.err;
-    sim->ring.kind->close(&sim->ring);
+    const enum err err = sim->network.err;
+    sim->network.kind->close(&sim->network);
     free(sim);
     return err;
 }
 
-TEST(a_run_that_cannot_give_a_program_its_time_blames_nobody) {
+TEST(a_run_that_cannot_schedule_a_program_does_not_blame_it) {
     wait_at_most(1);
     assert_int_equal(start_run(), ERR_BUSY);
     assert_int_equal(errors, 0);
     assert_int_equal(err_exit_code(ERR_BUSY), EXIT_INCONCLUSIVE);
 
-    the_launcher()->assumes_quiet = true;
-    assert_int_equal(start_run(), ERR_NO_START);
+    the_launcher()->assumes_idle_machine = true;
+    assert_int_equal(start_run(), ERR_START_FAILED);
 }
 
-TEST(nor_does_a_check) {
+TEST(a_model_check_that_cannot_schedule_a_program_does_not_blame_it) {
     static struct program_check check;
     const struct search_limits limits = { 0 };
     check.header = header_of_programs(2, 5000, 1);

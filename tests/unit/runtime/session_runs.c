@@ -31,22 +31,22 @@
 
 #define THREE "nodes 3\nengine sim\nseed 5\n"
 
-static struct scenario opened, played;
+static struct scenario opened, loaded;
 static struct trace_header header;
-static struct diagnostics complaints;
+static struct diagnostics diagnostics;
 static struct engine engine;
 static bool engine_is_open;
 static struct session session;
 static struct history first;
-static struct second_run *second;
+static struct comparison *second;
 static struct event event;
-static struct err_info why;
+static struct err_info error_info;
 
 AFTER_EACH_TEST {
     if (engine_is_open)
         engine_close(&engine);
     if (second != NULL)
-        second_run_close(second);
+        comparison_close(second);
     session_close(&session);
     history_close(&first);
     engine_is_open = false;
@@ -63,15 +63,15 @@ static bool set_up(const char *text) {
     struct settings none;
     settings_init(&none);
     parse(&opened, text);
-    complaints = (struct diagnostics){ 0 };
-    return setup_header(&none, &opened, "t.ring", &header, &complaints);
+    diagnostics = (struct diagnostics){ 0 };
+    return setup_header(&none, &opened, "t.ring", &header, &diagnostics);
 }
 
-TEST(a_warning_is_not_the_reason_for_a_refusal) {
+TEST(a_warning_is_not_the_reason_for_a_rejection) {
     assert_false(set_up("nodes 3\nlease 1ms\n0s drift A 50000\n"));
-    EXPECT_TEXT(complaints.lines, "t.ring:3:4: warning: [...]");
-    EXPECT_TEXT(complaints.first.text, "t.ring:2:1: the lease must outlast[...]");
-    assert_int_equal(complaints.exit, EXIT_USAGE);
+    EXPECT_TEXT(diagnostics.lines, "t.ring:3:4: warning: [...]");
+    EXPECT_TEXT(diagnostics.first.text, "t.ring:2:1: the lease must outlast[...]");
+    assert_int_equal(diagnostics.exit, EXIT_USAGE);
 }
 
 /* ---- the engine ---- */
@@ -89,84 +89,84 @@ static void submit(const char *text) {
 }
 
 /* How many events come up to then, and what the engine answers after them. */
-static const char *take_until(int64_t until_us) {
-    static const char *const words[] = { [ENGINE_TIME] = "time",
-                                         [ENGINE_IDLE] = "idle",
-                                         [ENGINE_END] = "end",
-                                         [ENGINE_FAILED] = "failed" };
+static const char *consume_until(int64_t until_us) {
+    static const char *const arguments[] = { [ENGINE_TIME] = "time",
+                                             [ENGINE_IDLE] = "idle",
+                                             [ENGINE_END] = "end",
+                                             [ENGINE_FAILED] = "failed" };
     static char text[40];
-    enum engine_answer answer;
+    enum engine_status status;
     int count = 0;
     for (int64_t last_us = 0;
-         (answer = engine_next(&engine, until_us, ENGINE_POLL, &event)) == ENGINE_EVENT; count++) {
+         (status = engine_next(&engine, until_us, ENGINE_POLL, &event)) == ENGINE_EVENT; count++) {
         assert_true(event.t_us >= last_us && event.t_us <= until_us && event.seq == 0);
         last_us = event.t_us;
     }
-    return text_format(text, sizeof text, "%d events, %s", count, words[answer]);
+    return text_format(text, sizeof text, "%d events, %s", count, arguments[status]);
 }
 
-TEST(a_stopped_engine_hands_out_what_it_has_and_takes_no_more_commands) {
-    open_engine(CLOCK_ASKED);
-    take_until(50000);
+TEST(a_stopped_engine_returns_its_queued_events_and_accepts_no_more_commands) {
+    open_engine(CLOCK_ON_DEMAND);
+    consume_until(50000);
     submit("note in time");
     engine_stop(&engine, ENGINE_CUT_SHORT);
     submit("note too late");
-    EXPECT_TEXT(take_until(TIME_NEVER), "1 events, end");
+    EXPECT_TEXT(consume_until(TIME_NEVER), "1 events, end");
 }
 
-TEST(with_all_nodes_dead_and_no_time_limit_the_engine_is_idle) {
-    open_engine(CLOCK_ASKED);
-    take_until(50000);
+TEST(with_all_nodes_down_and_no_time_limit_the_engine_is_idle) {
+    open_engine(CLOCK_ON_DEMAND);
+    consume_until(50000);
     submit("kill A B C");
-    EXPECT_TEXT(take_until(10 * US_PER_S), "[...], time");
-    EXPECT_TEXT(take_until(TIME_NEVER), "0 events, idle");
+    EXPECT_TEXT(consume_until(10 * US_PER_S), "[...], time");
+    EXPECT_TEXT(consume_until(TIME_NEVER), "0 events, idle");
     submit("revive A");
     assert_int_equal(engine_next(&engine, TIME_NEVER, ENGINE_POLL, &event), ENGINE_EVENT);
 }
 
 TEST(no_event_of_a_flood_is_lost) {
-    open_engine(CLOCK_ASKED);
-    take_until(1000);
+    open_engine(CLOCK_ON_DEMAND);
+    consume_until(1000);
     for (int i = 0; i < 5000; i++)
         submit("note again");
-    EXPECT_TEXT(take_until(1000), "5000 events, time");
+    EXPECT_TEXT(consume_until(1000), "5000 events, time");
 }
 
 TEST(a_paced_engine_waits_for_the_next_event) {
-    enum engine_answer answer;
+    enum engine_status status;
     open_engine(CLOCK_PACED);
-    take_until(TIME_NEVER);
-    while ((answer = engine_next(&engine, TIME_NEVER, ENGINE_BLOCK, &event)) == ENGINE_IDLE)
+    consume_until(TIME_NEVER);
+    while ((status = engine_next(&engine, TIME_NEVER, ENGINE_BLOCK, &event)) == ENGINE_IDLE)
         continue;
-    assert_int_equal(answer, ENGINE_EVENT);
+    assert_int_equal(status, ENGINE_EVENT);
 }
 
 /* From here on, for the clock cannot be started again. */
 TEST(without_a_terminal_time_passes_only_on_request) {
-    assert_false(clock_is_still());
-    clock_still();
-    assert_true(clock_is_still() && clock_now_us() == 0 && sys_now_ns() == 0);
-    clock_pass(1500);
-    clock_still(); /* does not turn it back */
+    assert_false(clock_is_manual());
+    clock_set_manual();
+    assert_true(clock_is_manual() && clock_now_us() == 0 && sys_now_ns() == 0);
+    clock_advance(1500);
+    clock_set_manual(); /* does not turn it back */
     assert_true(clock_now_us() == 1500 && sys_now_ns() == 1500000);
 }
 
 TEST(a_paced_engine_leaves_out_a_suspension_and_traces_it) {
     open_engine(CLOCK_PACED);
-    take_until(TIME_NEVER);
-    clock_pass(3600 * US_PER_S);
+    consume_until(TIME_NEVER);
+    clock_advance(3600 * US_PER_S);
     assert_int_equal(engine_next(&engine, TIME_NEVER, ENGINE_POLL, &event), ENGINE_EVENT);
-    assert_true(event.kind == EVENT_CLOCK && event.left_out_us == 3600 * US_PER_S);
-    EXPECT_TEXT(take_until(TIME_NEVER), "0 events, idle");
+    assert_true(event.kind == EVENT_CLOCK && event.skipped_us == 3600 * US_PER_S);
+    EXPECT_TEXT(consume_until(TIME_NEVER), "0 events, idle");
     assert_int_equal(engine_now_us(&engine), 0);
 }
 
 TEST(a_command_to_a_paced_engine_has_the_time_that_was_last_seen) {
     open_engine(CLOCK_PACED);
-    clock_pass(100 * US_PER_MS);
-    take_until(TIME_NEVER);
+    clock_advance(100 * US_PER_MS);
+    consume_until(TIME_NEVER);
     const int64_t seen_us = engine_now_us(&engine);
-    clock_pass(100 * US_PER_MS);
+    clock_advance(100 * US_PER_MS);
     submit("kill C");
     assert_int_equal(engine_next(&engine, TIME_NEVER, ENGINE_POLL, &event), ENGINE_EVENT);
     assert_true(event.kind == EVENT_COMMAND && event.t_us == seen_us);
@@ -203,30 +203,32 @@ TEST(events_are_numbered_without_gaps_and_a_violation_follows_its_cause) {
 static void without_a_leader(const char *line, struct text *out) {
     struct monitor *monitor = &session.monitor;
     open_run("nodes 2\nengine sim\n");
-    monitor->header.engine = take(&line, "threads") ? ENGINE_THREADS : ENGINE_SIM;
-    monitor->strict_liveness = take(&line, "required");
+    monitor->header.engine = consume(&line, "threads") ? ENGINE_THREADS : ENGINE_SIM;
+    monitor->strict_liveness = consume(&line, "required");
     for (uint8_t node = 0; node < 2; node++)
         monitor_event(monitor, &(struct event){ .kind = EVENT_START, .node = node });
-    monitor_time(monitor, 60 * US_PER_S);
-    assert_true(monitor->state.broken[PROPERTY_L1] + monitor->state.broken[PROPERTY_L2] > 0);
+    monitor_check_deadlines(monitor, 60 * US_PER_S);
+    assert_true(monitor->state.violation_counts[PROPERTY_RECOVERY] +
+                    monitor->state.violation_counts[PROPERTY_FIRST_ELECTION] >
+                0);
     session_close(&session);
     text_addf(out, "exit %d%s", monitor->verdict.exit,
               monitor->verdict.violations ? ", counted" : "");
 }
 
 TEST(on_threads_liveness_is_reported_but_does_not_fail_the_run) {
-    STORY(without_a_leader, "sim                       => exit 1, counted\n"
-                            "threads                   => exit 0\n"
-                            "threads required => exit 1, counted\n");
+    SCRIPT(without_a_leader, "sim                       => exit 1, counted\n"
+                             "threads                   => exit 0\n"
+                             "threads required => exit 1, counted\n");
 }
 
 static void write_fails_with(FILE *trace, enum err err, int exit) {
-    enum engine_answer answer;
+    enum engine_status status;
     open_run(THREE "0s expect leader A within 1s\n");
-    session_write(&session, trace);
-    while ((answer = session_next(&session, ENGINE_BLOCK, &event)) == ENGINE_EVENT)
+    session_write_trace(&session, trace);
+    while ((status = session_next(&session, ENGINE_BLOCK, &event)) == ENGINE_EVENT)
         continue;
-    assert_int_equal(answer, ENGINE_FAILED);
+    assert_int_equal(status, ENGINE_FAILED);
     assert_int_equal(session.err, err);
     assert_int_equal(session.monitor.verdict.exit, exit);
 }
@@ -238,19 +240,19 @@ TEST(a_full_disk_ends_the_run_with_a_system_error) {
     EXPECT_TEXT(session.info.text, "cannot write the trace: [...]");
 }
 
-TEST(a_reader_that_goes_away_ends_the_run_quietly) {
+TEST(a_closed_pipe_ends_the_run_quietly) {
     int fds[2];
     signal(SIGPIPE, SIG_IGN);
     assert_int_equal(pipe(fds), 0);
     close(fds[0]);
-    write_fails_with(fdopen(fds[1], "w"), ERR_PIPE_CLOSED, EXIT_HOLDS);
+    write_fails_with(fdopen(fds[1], "w"), ERR_PIPE_CLOSED, EXIT_PASS);
 }
 
 TEST(a_run_that_is_ended_early_has_all_its_events_and_a_verdict_in_its_trace) {
     char *trace = NULL;
     size_t length, lines = 0;
     open_run(THREE "+100s note y\n");
-    session_write(&session, open_memstream(&trace, &length));
+    session_write_trace(&session, open_memstream(&trace, &length));
     for (int i = 0; i < 20; i++)
         assert_int_equal(session_next(&session, ENGINE_BLOCK, &event), ENGINE_EVENT);
     session_end_by_signal(&session, SIGTERM);
@@ -275,8 +277,8 @@ static void count_streamed(struct event_sink *sink, const struct event *streamed
 static char *trace_of(const char *setup, const struct command *command, bool streams) {
     char *trace = NULL;
     size_t length;
-    open_session(setup, (struct session_options){ .for_us = 4 * US_PER_S });
-    session_write(&session, open_memstream(&trace, &length));
+    open_session(setup, (struct session_options){ .min_duration_us = 4 * US_PER_S });
+    session_write_trace(&session, open_memstream(&trace, &length));
     session.until_us = US_PER_S;
     streamed_events = 0;
 
@@ -296,7 +298,7 @@ static char *trace_of(const char *setup, const struct command *command, bool str
 }
 
 static void expect_same_trace(const char *setup, enum command_kind kind, int exit) {
-    const struct command command = { .kind = kind, .who = set_of(0) };
+    const struct command command = { .kind = kind, .nodes = set_of(0) };
     char *queued = trace_of(setup, &command, false);
     char *streamed = trace_of(setup, &command, true);
     assert_true(text_equal(queued, streamed));
@@ -308,12 +310,12 @@ static void expect_same_trace(const char *setup, enum command_kind kind, int exi
 TEST(streaming_gives_the_same_trace_as_queuing) {
     expect_same_trace(THREE "quorum none\n", COMMAND_ISOLATE, EXIT_VIOLATED);
     expect_same_trace(THREE "max-downtime 100ms\n", COMMAND_KILL, EXIT_VIOLATED);
-    expect_same_trace(THREE, COMMAND_KILL, EXIT_HOLDS);
+    expect_same_trace(THREE, COMMAND_KILL, EXIT_PASS);
     assert_true(streamed_events > session.monitor.verdict.events / 2);
 }
 
 TEST(a_run_with_a_scenario_is_not_streamed) {
-    expect_same_trace(THREE "2s revive A\n", COMMAND_KILL, EXIT_HOLDS);
+    expect_same_trace(THREE "2s revive A\n", COMMAND_KILL, EXIT_PASS);
     assert_int_equal(streamed_events, 0);
 }
 
@@ -323,25 +325,25 @@ static void open_interactive(const char *text) {
     open_session(text, (struct session_options){ .clock = CLOCK_PACED, .interactive = true });
 }
 
-static void play(const char *text) {
-    parse(&played, text);
-    if (!session_play(&session, &played, &why))
-        fail_msg("%s", why.text);
+static void run_scenario(const char *text) {
+    parse(&loaded, text);
+    if (!session_set_scenario(&session, &loaded, &error_info))
+        fail_msg("%s", error_info.text);
 }
 
 /* Time passes, frame by frame; or an expectation is typed at the prompt. */
-static void live(const char *line, struct text *out) {
+static void interact(const char *line, struct text *out) {
     struct statement statement;
     struct statement_error error;
     int64_t us;
-    if (!take_duration(&line, &us)) {
+    if (!consume_duration(&line, &us)) {
         assert_true(statement_parse(line, strlen(line), 3, &statement, &error));
-        if (!session_expect(&session, &statement, &why))
-            text_add(out, why.text);
+        if (!session_expect(&session, &statement, &error_info))
+            text_add(out, error_info.text);
         return;
     }
     for (; us > 0; us -= 10 * US_PER_MS) {
-        clock_pass(10 * US_PER_MS);
+        clock_advance(10 * US_PER_MS);
         while (session_next(&session, ENGINE_POLL, &event) == ENGINE_EVENT) {
             if (event.kind != EVENT_COMMAND && event.kind != EVENT_EXPECT)
                 continue;
@@ -353,60 +355,63 @@ static void live(const char *line, struct text *out) {
     }
 }
 
-TEST(a_scenario_is_played_on_the_running_ring_from_now_on_without_its_settings) {
+TEST(a_scenario_runs_on_the_current_cluster_from_now_on_without_its_settings) {
     open_interactive(THREE);
-    STORY(live, "1s");
-    play("nodes 9\nquorum none\nhop 1s\n"
-         "100ms kill leader\n+0s expect leader in others within 20P\n1s revive all\n");
-    STORY(live, "2s => 1100ms kill A; expect leader in others within 20P: met; 2s revive A B C");
+    SCRIPT(interact, "1s");
+    run_scenario("nodes 9\nquorum none\nhop 1s\n"
+                 "100ms kill leader\n+0s expect leader in others within 20P\n1s revive all\n");
+    SCRIPT(interact,
+           "2s => 1100ms kill A; expect leader in others within 20P: met; 2s revive A B C");
 }
 
-TEST(a_scenario_that_does_not_fit_the_ring_is_refused_and_the_old_one_goes_on) {
+TEST(a_scenario_that_does_not_match_the_cluster_is_rejected_and_the_old_one_continues) {
     open_interactive("nodes 2\nengine sim\nseed 5\n0s note one\n+1s note two\n");
-    parse(&played, "+0s kill A\n+0s  kill E\n");
-    assert_false(session_play(&session, &played, &why));
-    EXPECT_TEXT(why.text, "t:2:11: there is no node `E`: the nodes are A to B");
-    parse(&played, "\n+0s partition minority | majority\n");
-    assert_false(session_play(&session, &played, &why));
-    EXPECT_TEXT(why.text, "t:2:5: `minority` is [...] in a ring of 2 nodes; try `old-leader`");
-    STORY(live, "2s => 0s note one; 1s note two");
+    parse(&loaded, "+0s kill A\n+0s  kill E\n");
+    assert_false(session_set_scenario(&session, &loaded, &error_info));
+    EXPECT_TEXT(error_info.text, "t:2:11: there is no node `E`: the nodes are A to B");
+    parse(&loaded, "\n+0s partition minority | majority\n");
+    assert_false(session_set_scenario(&session, &loaded, &error_info));
+    EXPECT_TEXT(error_info.text,
+                "t:2:5: `minority` is [...] in a ring of 2 nodes; try `old-leader`");
+    SCRIPT(interact, "2s => 0s note one; 1s note two");
 }
 
-TEST(a_violation_that_the_played_scenario_waits_for_does_not_count) {
+TEST(a_violation_that_the_running_scenario_expects_does_not_count) {
     open_interactive(THREE "quorum none\n");
-    STORY(live, "1s");
-    play("+0s isolate leader\nwait violation single-leader\n+0s heal\n+0s expect agreement within "
-         "20P\n");
-    STORY(live, "5s => 1s isolate A; [...] heal; expect agreement within 20P: met");
-    assert_true(session.monitor.state.broken[PROPERTY_S2] > 0);
+    SCRIPT(interact, "1s");
+    run_scenario(
+        "+0s isolate leader\nwait violation single-leader\n+0s heal\n+0s expect agreement within "
+        "20P\n");
+    SCRIPT(interact, "5s => 1s isolate A; [...] heal; expect agreement within 20P: met");
+    assert_true(session.monitor.state.violation_counts[PROPERTY_SINGLE_LEADER] > 0);
     assert_true(session.monitor.verdict.violations == 0 && session.monitor.verdict.exit == 0);
 }
 
-TEST(expectations_from_the_prompt_are_judged_while_the_scenario_goes_on) {
+TEST(expectations_from_the_prompt_are_checked_while_the_scenario_continues) {
     open_interactive(THREE "1s kill A\n+0s expect leader B within 10s\n");
-    STORY(live,
-          "500ms\n"
-          "expect leader C within 600ms\n"
-          "expect role leader down within 10s\n"
-          "expect role A down within 10s\n"
-          "expect violation single-leader within 100ms\n"
-          "400ms => expect violation single-leader within 100ms (A leads in term 1): not met\n"
-          "150ms => 1s kill A; expect role A down within 10s: met\n"
-          "100ms => expect leader C within 600ms (nobody leads): not met\n"
-          "4s    => expect leader B within 10s: met\n");
+    SCRIPT(interact,
+           "500ms\n"
+           "expect leader C within 600ms\n"
+           "expect role leader down within 10s\n"
+           "expect role A down within 10s\n"
+           "expect violation single-leader within 100ms\n"
+           "400ms => expect violation single-leader within 100ms (A leads in term 1): not met\n"
+           "150ms => 1s kill A; expect role A down within 10s: met\n"
+           "100ms => expect leader C within 600ms (nobody leads): not met\n"
+           "4s    => expect leader B within 10s: met\n");
     assert_int_equal(session.monitor.verdict.expectations_failed, 2);
     /* one is still open */
     for (int i = 1; i < SESSION_EXPECTS_MAX; i++)
-        STORY(live, "expect term A >= 9 within 9s");
-    STORY(live, "expect term A >= 9 within 9s => too many expectations are open[...]");
+        SCRIPT(interact, "expect term A >= 9 within 9s");
+    SCRIPT(interact, "expect term A >= 9 within 9s => too many expectations are open[...]");
 }
 
-TEST(time_passes_for_a_reader_even_if_all_nodes_are_dead) {
+TEST(time_passes_in_a_lesson_even_if_all_nodes_are_down) {
     open_interactive(THREE "0s kill all\nsay All are dead.\n+1s revive all\n");
-    STORY(live, "10s => 0s kill A B C");
-    assert_true(player_key(&session.player, "Enter"));
-    STORY(live, "980ms\n"
-                "40ms => [...] revive A B C\n");
+    SCRIPT(interact, "10s => 0s kill A B C");
+    assert_true(runner_on_key(&session.runner, "Enter"));
+    SCRIPT(interact, "980ms\n"
+                     "40ms => [...] revive A B C\n");
 }
 
 /* ---- a second world ---- */
@@ -416,7 +421,7 @@ TEST(time_passes_for_a_reader_even_if_all_nodes_are_dead) {
     "1s partition minority | majority\n3s heal\n+0s loss 5%\n+200ms kill leader\n+1s revive all\n"
 
 static void record_first(const char *text) {
-    open_session(text, (struct session_options){ .for_us = 6 * US_PER_S });
+    open_session(text, (struct session_options){ .min_duration_us = 6 * US_PER_S });
     history_close(&first);
     assert_true(history_open(&first, &header));
     while (session_next(&session, ENGINE_BLOCK, &event) == ENGINE_EVENT)
@@ -429,22 +434,22 @@ static void follow_with(const char *settings, struct text *out) {
     struct statement_error error;
     assert_true(settings_parse(&over, settings, &error));
     if (second != NULL)
-        second_run_close(second);
-    second = second_run_open(&header, &over, &why);
+        comparison_close(second);
+    second = comparison_open(&header, &over, &error_info);
     bool follows = second != NULL;
     for (int64_t t_us = 0; follows && t_us <= 6 * US_PER_S;) {
-        follows = second_run_follow(second, &first, t_us, &why);
+        follows = comparison_follow(second, &first, t_us, &error_info);
         if (second->caught_up)
             t_us += 60 * US_PER_MS;
     }
-    text_add(out, follows ? "follows" : why.text);
+    text_add(out, follows ? "follows" : error_info.text);
 }
 
-TEST(a_second_world_with_the_same_settings_has_the_same_events_and_memory_limit) {
+TEST(a_comparison_cluster_with_the_same_settings_has_the_same_events_and_memory_limit) {
     struct event other;
     record_first(FIVE FAULTS);
     first.bytes_max = 12345678;
-    STORY(follow_with, "quorum majority => follows");
+    SCRIPT(follow_with, "quorum majority => follows");
     assert_int_equal(second->history.bytes_max, first.bytes_max);
     assert_true(first.count > 100 && second->history.count == first.count);
     for (size_t i = 0; i < first.count; i++) {
@@ -453,23 +458,25 @@ TEST(a_second_world_with_the_same_settings_has_the_same_events_and_memory_limit)
     }
 }
 
-TEST(a_second_world_derives_its_own_timers_and_refuses_what_cannot_work) {
+TEST(a_comparison_cluster_derives_its_own_timers_and_rejects_invalid_settings) {
     record_first(FIVE FAULTS);
-    STORY(follow_with, "nodes 7               => follows\n"
-                       "hop 40ms              => follows\n"
-                       "lease 4s              => follows\n"
-                       "heartbeat 2s          => follows\n"
-                       "quorum active         => follows\n"
-                       "quorum none, nodes 10 => follows\n"
-                       "nodes=3               => it needs the nodes A to E, too: [...]\n"
-                       "engine=threads        => the second cluster is always simulated\n"
-                       "lease=1ms             => the lease must outlast [...]: lease 1ms, [...]\n");
+    SCRIPT(follow_with,
+           "nodes 7               => follows\n"
+           "hop 40ms              => follows\n"
+           "lease 4s              => follows\n"
+           "heartbeat 2s          => follows\n"
+           "quorum active         => follows\n"
+           "quorum none, nodes 10 => follows\n"
+           "nodes=3               => it needs the nodes A to E, too: [...]\n"
+           "engine=threads        => the second cluster is always simulated\n"
+           "lease=1ms             => the lease must outlast [...]: lease 1ms, [...]\n");
 }
 
-TEST(a_second_world_cannot_follow_a_run_whose_beginning_is_forgotten) {
+TEST(a_comparison_cluster_cannot_follow_a_run_whose_beginning_is_forgotten) {
     record_first(FIVE FAULTS);
     first.bytes_max = 1;
     while (first.first == 0)
         history_add(&first, &event);
-    STORY(follow_with, "quorum none => the start of the run is no longer in memory (--set memory)");
+    SCRIPT(follow_with,
+           "quorum none => the start of the run is no longer in memory (--set memory)");
 }

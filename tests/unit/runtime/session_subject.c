@@ -32,7 +32,7 @@ struct toy_setup {
     int64_t nap_us;
     bool is_complete; /* no setting */
 };
-#define toy_setup(holder) OWN_DATA(struct toy_setup, &(holder)->programs)
+#define toy_setup(holder) PRIVATE_DATA(struct toy_setup, &(holder)->programs)
 
 static void complete(struct run_draft *draft) {
     toy_setup(&draft->settings)->is_complete = true;
@@ -45,34 +45,34 @@ static enum err simulate(const struct trace_header *run, struct event_sink *sink
 
 static const struct setting_info toy_rows[] = {
     { "nap", "DUR", "how long it sleeps", VALUE_TIMER,
-      SETTING_OWN_MEMBER(struct toy_setup, nap_us) },
-    { .word = NULL },
+      SETTING_PRIVATE_MEMBER(struct toy_setup, nap_us) },
+    { .name = NULL },
 };
 static const struct subject_settings toy_settings = { .rows = toy_rows };
 
 /* The nodes that never finish their last command. */
 static struct node_set stuck;
 
-static void find_unfinished(const struct state *state, struct unfinished *out) {
+static void find_unfinished(const struct state *state, struct pending_work *out) {
     out->busy = stuck;
-    out->busy_until = "the end of the nap";
+    out->busy_description = "the end of the nap";
 }
 
 /* `poke` needs an answer, which only B gives. */
-static struct node_set answering(const struct command *command, const struct state *state) {
-    return command->kind == COMMAND_OWN ? command->who : SET_EMPTY;
+static struct node_set responders(const struct command *command, const struct state *state) {
+    return command->kind == COMMAND_CUSTOM ? command->nodes : SET_EMPTY;
 }
 
-static bool is_answer(const struct command *command, const struct event *event) {
+static bool is_response(const struct command *command, const struct event *event) {
     return event->node == 1;
 }
 
-static const struct subject_scenario toy_scenario = { .answering = answering,
-                                                      .is_answer = is_answer };
-static const struct subject_session toy_session = { .complete = complete,
+static const struct subject_scenario toy_scenario = { .responding_nodes = responders,
+                                                      .is_response = is_response };
+static const struct subject_session toy_session = { .apply_defaults = complete,
                                                     .simulate = simulate,
-                                                    .find_unfinished = find_unfinished };
-static const struct command_info toy_commands[] = { { "poke", .shape = SHAPE_WHO }, { 0 } };
+                                                    .find_pending_work = find_unfinished };
+static const struct command_info toy_commands[] = { { "poke", .shape = SHAPE_NODES }, { 0 } };
 static const struct subject_trace toy_trace = { .commands = toy_commands };
 static const struct subject toy = {
     .trace = &toy_trace,
@@ -90,14 +90,14 @@ static struct diagnostics diagnostics;
 
 static bool set_up(const char *options, const char *lines) {
     static const struct subject *const list[] = { &subject_builtin, &subject_program,
-                                                  &subject_left_out, &toy, NULL };
-    subjects_use(list);
+                                                  &subject_unavailable, &toy, NULL };
+    subjects_register(list);
 
     struct settings over;
     struct statement_error error;
     assert_true(settings_parse(&over, options, &error));
 
-    struct scenario *scenario = setup_load_written(lines, &diagnostics);
+    struct scenario *scenario = setup_load_inline(lines, &diagnostics);
     assert_non_null(scenario);
     const bool is_good = setup_header(&over, scenario, NULL, &header, &diagnostics);
     free(scenario);
@@ -105,7 +105,7 @@ static bool set_up(const char *options, const char *lines) {
 }
 
 TEST(a_subject_is_chosen_by_its_name_and_starts_on_the_engines_that_it_has) {
-    const struct session_options options = { .header = &header, .for_us = US_PER_S };
+    const struct session_options options = { .header = &header, .min_duration_us = US_PER_S };
     struct session *session = malloc(sizeof *session);
     struct event event;
     assert_true(set_up("engine=sim,program=toy", "end"));
@@ -128,7 +128,7 @@ static void run_to_end(const char *lines, struct text *out) {
     struct event event;
     if (!set_up("engine=sim,nodes=2,program=toy", lines))
         fail_msg("%s", diagnostics.first.text);
-    struct scenario *scenario = setup_load_written(lines, &diagnostics);
+    struct scenario *scenario = setup_load_inline(lines, &diagnostics);
     const struct session_options options = { .header = &header, .scenario = scenario };
 
     assert_int_equal(session_open(&session, &options), ERR_NONE);
@@ -142,16 +142,16 @@ static void run_to_end(const char *lines, struct text *out) {
 }
 
 TEST(a_command_that_never_finishes_makes_the_run_inconclusive) {
-    STORY(run_to_end,
-          "1s poke B => 0 ([...])\n"
-          "1s poke A => 3 (timed out after [...] waiting for `poke A` to take effect)\n");
+    SCRIPT(run_to_end,
+           "1s poke B => 0 ([...])\n"
+           "1s poke A => 3 (timed out after [...] waiting for `poke A` to take effect)\n");
     stuck = set_of(1);
-    STORY(run_to_end,
-          "1s poke B => 3 (timed out after [...] waiting for the end of the nap on B)\n");
+    SCRIPT(run_to_end,
+           "1s poke B => 3 (timed out after [...] waiting for the end of the nap on B)\n");
     stuck = SET_EMPTY;
 }
 
-TEST(its_setting_is_refused_as_an_option_of_others_and_ignored_in_their_files) {
+TEST(a_subject_setting_is_rejected_as_an_option_of_others_and_ignored_in_their_files) {
     assert_true(set_up("program=toy", "nap 2s"));
     assert_int_equal(toy_setup(&header)->nap_us, 2 * US_PER_S);
     assert_true(set_up("program=/bin/sh", "nap 2s"));
@@ -160,21 +160,21 @@ TEST(its_setting_is_refused_as_an_option_of_others_and_ignored_in_their_files) {
     EXPECT_TEXT(diagnostics.first.text, "--set nap is only for toy");
 }
 
-TEST(another_run_inherits_only_the_settings_that_its_subject_takes) {
+TEST(another_run_inherits_only_the_settings_that_its_subject_accepts) {
     struct settings settings;
     assert_true(set_up("nap=2s,program=toy", "end"));
-    settings_of_run(&header, &settings);
+    settings_from_header(&header, &settings);
     assert_true(toy_setup(&header)->is_complete && !toy_setup(&settings)->is_complete);
 
     struct trace_header second;
     struct statement_error error;
-    struct err_info why;
-    assert_true(second_run_parse(&settings, "quorum none", &error));
-    assert_true(second_run_header(&header, &settings, &second, &why));
+    struct err_info reason;
+    assert_true(comparison_parse(&settings, "quorum none", &error));
+    assert_true(comparison_make_header(&header, &settings, &second, &reason));
     assert_true(second.subject == &toy && toy_setup(&second)->nap_us == 2 * US_PER_S);
 
-    assert_true(second_run_parse(&settings, "/bin/sh", &error));
-    assert_true(second_run_header(&header, &settings, &second, &why));
+    assert_true(comparison_parse(&settings, "/bin/sh", &error));
+    assert_true(comparison_make_header(&header, &settings, &second, &reason));
     assert_true(second.subject == &subject_program && toy_setup(&second)->nap_us == 0);
 }
 
@@ -192,19 +192,19 @@ static const struct subject *read_back(const char *more) {
     return err == ERR_NONE ? line.header.subject : NULL;
 }
 
-TEST(its_trace_reads_back_as_its_own) {
+TEST(a_trace_reads_back_with_the_same_subject) {
     assert_true(set_up("program=toy", "end"));
     assert_ptr_equal(read_back(""), &toy);
 }
 
-TEST(what_may_be_of_a_subject_that_is_left_out_is_not_taken_for_a_program) {
+TEST(a_trace_of_an_unavailable_subject_is_not_read_as_a_program) {
     assert_false(set_up("program=sh", "end"));
     assert_true(set_up("program=/bin/sh", "end"));
     assert_ptr_equal(read_back(""), &subject_program);
     assert_null(read_back(",\"timeouts\":\"short\""));
 }
 
-TEST(its_fault_is_refused_elsewhere_with_the_way_to_it) {
+TEST(a_subject_fault_is_rejected_by_other_subjects_with_a_hint) {
     assert_true(set_up("program=toy", "poke A"));
     assert_false(set_up("nodes=3", "poke A"));
     EXPECT_TEXT(diagnostics.lines, "[...]this needs `-- toy`[...]");

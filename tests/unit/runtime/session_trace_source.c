@@ -38,14 +38,14 @@ static void read_path(const char *path, struct text *out) {
     struct err_info info;
     enum err err = trace_source_open(&trace_source, path, &info);
     if (err == ERR_NONE) {
-        enum engine_answer answer;
+        enum engine_status status;
         int count = 0;
-        while ((answer = trace_source_next(&trace_source, &event, &err, &info)) == ENGINE_EVENT)
+        while ((status = trace_source_next(&trace_source, &event, &err, &info)) == ENGINE_EVENT)
             count++;
-        assert_int_equal(answer, err == ERR_TRACE ? ENGINE_FAILED : ENGINE_END);
+        assert_int_equal(status, err == ERR_TRACE ? ENGINE_FAILED : ENGINE_END);
         text_addf(out, "%d read, ", count);
         if (err == ERR_NONE) {
-            assert_int_equal(trace_source.lines.taken_bytes, trace_source.lines.file_bytes);
+            assert_int_equal(trace_source.lines.consumed_bytes, trace_source.lines.file_bytes);
             text_addf(out, "%d nodes, %s, %d elections", trace_source.header.elect.nodes,
                       short_duration(trace_source.t_us).data, (int)trace_source.verdict.elections);
         }
@@ -53,8 +53,8 @@ static void read_path(const char *path, struct text *out) {
     }
     if (err == ERR_NONE)
         return;
-    text_add(out, err == ERR_CUT_SHORT ? "cut short" : err_text(err));
-    text_add(out, info.text + (text_starts(info.text, path) ? strlen(path) : 0));
+    text_add(out, err == ERR_TRUNCATED ? "cut short" : err_text(err));
+    text_add(out, info.text + (text_starts_with(info.text, path) ? strlen(path) : 0));
 }
 
 /* ' is a double quote, ; a newline, and * a million letters. */
@@ -97,7 +97,7 @@ TEST(a_trace_that_ends_anywhere_is_read_up_to_its_last_whole_line) {
     }
 }
 
-TEST(a_trace_that_is_out_of_order_is_refused_at_that_line) {
+TEST(a_trace_that_is_out_of_order_is_rejected_at_that_line) {
     reads_as("", "bad trace:1:1: the file is empty[...]");
     reads_as(EVENT(1, 1), "bad trace:1:1: expected the trace's header line first[...]");
     reads_as(HEADER EVENT(5, 1) EVENT(4, 2), "1 read, bad trace:3:[...]t_us 4 after 5[...]");
@@ -107,7 +107,7 @@ TEST(a_trace_that_is_out_of_order_is_refused_at_that_line) {
     reads_as(HEADER VERDICT EVENT(6, 2), "0 read, bad trace:3:[...]after the verdict[...]");
 }
 
-TEST(a_bad_line_is_refused_with_its_place) {
+TEST(a_bad_line_is_rejected_with_its_location) {
     reads_as(HEADER EVENT(5, 1) "{'type':'ev;" EVENT(6, 2), "1 read, bad trace:3:[...]");
     reads_as(HEADER EVENT(5, 1) "{'type':!", "1 read, bad trace:3:9: [...]");
     reads_as(HEADER VERDICT "{'type':'ev", "0 read, bad trace:3:[...]");
@@ -116,23 +116,23 @@ TEST(a_bad_line_is_refused_with_its_place) {
                  "0 read, bad trace:2:[...]node[...]");
 }
 
-TEST(a_line_without_end_is_refused) {
-    STORY(read_path, "/dev/zero => bad trace:1:1: the line is longer than 1 MiB[...]");
+TEST(a_line_without_end_is_rejected) {
+    SCRIPT(read_path, "/dev/zero => bad trace:1:1: the line is longer than 1 MiB[...]");
 }
 
-TEST(a_missing_file_is_refused) {
-    STORY(read_path, "/nonexistent/t => bad trace[...]cannot read /nonexistent/t: [...]");
+TEST(a_missing_file_is_rejected) {
+    SCRIPT(read_path, "/nonexistent/t => bad trace[...]cannot read /nonexistent/t: [...]");
 }
 
 /* ---- the history ---- */
 
-enum { MANY = 20 * HISTORY_BLOCK + 100, START_EVERY = 3000 };
+enum { MANY = 20 * HISTORY_BLOCK_EVENTS + 100, START_EVERY = 3000 };
 
 static const struct trace_header header = { .subject = &subject_builtin,
                                             .elect = { .nodes = 3, .next = { 1, 2, 0 } },
                                             .ring = { 0, 1, 2 } };
 static struct history history;
-static struct moment moment;
+static struct history_cursor cursor;
 
 AFTER_EACH_TEST {
     history_close(&history);
@@ -162,22 +162,22 @@ TEST(the_history_returns_every_event_and_counts_their_memory) {
     fill(HISTORY_BYTES_MAX);
     for (size_t i = 0; i < MANY; i += 97)
         assert_memory_equal(history_get(&history, i, &event), nth(i), sizeof event);
-    assert_uint_in_range(history.bytes, (MANY - HISTORY_BLOCK) * sizeof event,
+    assert_uint_in_range(history.bytes, (MANY - HISTORY_BLOCK_EVENTS) * sizeof event,
                          2 * MANY * sizeof event);
 }
 
-TEST(a_moment_includes_all_events_of_its_instant) {
+TEST(a_cursor_includes_all_events_of_its_instant) {
     fill(HISTORY_BYTES_MAX);
-    assert_int_equal(history_until(&history, -1), 0);
+    assert_int_equal(history_count_until(&history, -1), 0);
     for (int64_t t_us = 0; t_us < MANY / 2 * 10; t_us += 1229)
-        assert_int_equal(history_until(&history, t_us), 2 * (t_us / 10 + 1));
-    assert_int_equal(history_until(&history, INT64_MAX), MANY);
+        assert_int_equal(history_count_until(&history, t_us), 2 * (t_us / 10 + 1));
+    assert_int_equal(history_count_until(&history, INT64_MAX), MANY);
 }
 
 /* The cost of looking back, in events.  tests/tests.mk lets the linker wrap this call. */
 static uint64_t folded;
 static const struct event *last_folded;
-__typeof__(state_event) __real_state_event, __wrap_state_event;
+__typeof__(state_apply_event) __real_state_event, __wrap_state_event;
 
 void __wrap_state_event(struct state *state, const struct event *next) {
     folded++;
@@ -185,22 +185,22 @@ void __wrap_state_event(struct state *state, const struct event *next) {
     __real_state_event(state, next);
 }
 
-TEST(any_moment_looks_as_it_did_and_costs_less_than_a_block) {
-    static struct state ring;
+TEST(seeking_to_any_time_restores_its_state_and_folds_less_than_a_block) {
+    static struct state cluster_state;
     static struct view expected;
     fill(HISTORY_BYTES_MAX);
     for (size_t number = MANY; number > 3000; number = number * 2 / 3) {
         const uint64_t before = folded;
-        const struct view *view = history_view(&history, &moment, number);
-        assert_uint_in_range(folded - before, 1, HISTORY_BLOCK - 1);
-        state_init(&ring, &header);
-        view_init(&expected, &header, &ring);
+        const struct view *view = history_view(&history, &cursor, number);
+        assert_uint_in_range(folded - before, 1, HISTORY_BLOCK_EVENTS - 1);
+        state_init(&cluster_state, &header);
+        view_init(&expected, &header, &cluster_state);
         for (size_t i = 0; i < number; i++) {
-            view_event(&expected, nth(i));
-            state_event(&ring, nth(i));
+            view_on_event(&expected, nth(i));
+            state_apply_event(&cluster_state, nth(i));
         }
-        assert_true(view->state->events == number && view->notable_count == expected.notable_count);
-        assert_memory_equal(view->state->node, ring.node, sizeof ring.node);
+        assert_true(view->state->events == number && view->log_total == expected.log_total);
+        assert_memory_equal(view->state->node, cluster_state.node, sizeof cluster_state.node);
     }
 }
 
@@ -209,19 +209,19 @@ TEST(a_search_does_not_read_blocks_of_routine_events) {
     fill(HISTORY_BYTES_MAX);
 
     /* Only a search that reads the block can find this loss, which is put there secretly. */
-    history_view(&history, &moment, 100);
+    history_view(&history, &cursor, 100);
     ((struct event *)(uintptr_t)last_folded)->kind = EVENT_SKIP;
     assert_int_equal(history_kind(history_get(&history, 99, &event)), HISTORY_LOSSES);
 
     assert_int_equal(history_find(&history, HISTORY_LOSSES, 5, HISTORY_FORWARD, &event), MANY);
     assert_int_equal(history_find(&history, HISTORY_LOSSES, MANY, HISTORY_BACKWARD, &event), MANY);
-    assert_int_equal(history_find(&history, HISTORY_TURNS, from, HISTORY_FORWARD, &event), from);
-    assert_int_equal(history_find(&history, HISTORY_TURNS, from + 1, HISTORY_FORWARD, &event),
+    assert_int_equal(history_find(&history, HISTORY_CHANGES, from, HISTORY_FORWARD, &event), from);
+    assert_int_equal(history_find(&history, HISTORY_CHANGES, from + 1, HISTORY_FORWARD, &event),
                      next);
-    assert_int_equal(history_find(&history, HISTORY_TURNS, next, HISTORY_BACKWARD, &event), from);
+    assert_int_equal(history_find(&history, HISTORY_CHANGES, next, HISTORY_BACKWARD, &event), from);
 }
 
-TEST(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was) {
+TEST(at_the_limit_the_oldest_events_are_discarded_and_the_rest_is_unchanged) {
     fill(HISTORY_BYTES_MAX);
     const size_t limit = history.bytes / 3;
     fill(limit);
@@ -229,8 +229,8 @@ TEST(at_the_limit_the_oldest_go_and_the_rest_is_as_it_was) {
     assert_uint_in_range(history.bytes, 1, limit);
     assert_true(oldest >= MANY / 2 && oldest < MANY && !history_has(&history, oldest - 1));
     assert_memory_equal(history_get(&history, oldest, &event), nth(oldest), sizeof event);
-    assert_int_equal(history_from_us(&history), event.t_us);
-    assert_int_equal(history_until(&history, 0), oldest);
-    const struct state *then = history_view(&history, &moment, oldest)->state;
+    assert_int_equal(history_earliest_us(&history), event.t_us);
+    assert_int_equal(history_count_until(&history, 0), oldest);
+    const struct state *then = history_view(&history, &cursor, oldest)->state;
     assert_true(then->events == oldest && then->node[0].live); /* though its start is forgotten */
 }

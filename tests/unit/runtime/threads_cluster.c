@@ -35,7 +35,7 @@ static void assert_it_did_nothing(uint8_t node) {
         fail_msg("%s", last_event());
 }
 
-TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
+TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_immediately) {
     start(3);
     RUN_UNTIL(all_agree());
     submit("kill A");
@@ -43,14 +43,14 @@ TEST(a_killed_node_does_nothing_after_the_command_and_leaves_the_list_at_once) {
     while (!text_equal(next_event(), "A stop")) {
         assert_it_did_nothing(A);
         if (event.node == A && event.kind == EVENT_DROP)
-            assert_int_equal(event.reason, DROP_DOWN);
+            assert_int_equal(event.drop_reason, DROP_DOWN);
     }
     EXPECT_TEXT(next_event(), "nobody membership");
     EXPECT_TEXT(text_temp("%u: %s", event.membership_version, short_set(event.members).data),
                 "2: B C");
 }
 
-TEST(commands_for_a_dead_node_are_traced_and_have_no_effect) {
+TEST(commands_for_a_down_node_are_traced_and_have_no_effect) {
     start(2);
     FOR_EACH (command, "kill A", "kill A", "pause A", "resume A", "revive B")
         submit(command);
@@ -87,7 +87,7 @@ TEST(a_paused_leader_does_nothing_and_resumes_to_find_its_lease_over) {
         assert_it_did_nothing(old);
     submit(text_temp("resume %s", node_name(old)));
     wait_for(text_temp("%s role", node_name(old)));
-    assert_true(event.role == ROLE_FOLLOWER && event.why == WHY_LEASE_ENDED);
+    assert_true(event.role == ROLE_FOLLOWER && event.reason == REASON_LEASE_EXPIRED);
     RUN_UNTIL(all_agree());
 }
 
@@ -110,7 +110,7 @@ TEST(a_write_from_before_a_pause_is_refused_once_the_successor_has_written) {
 
     submit(text_temp("resume %s", short_set(set_without(set_all(3), old)).data));
     RUN_UNTIL(event.kind == EVENT_WRITE && event.accepted && event.term > write.term);
-    assert_int_equal(ring.refused, 0);
+    assert_int_equal(ring.rejected_writes, 0);
     submit(text_temp("resume %s", node_name(old)));
     wait_for(text_temp("%s write refused", node_name(old)));
     assert_true(event.term == write.term && event.write_number == write.write_number &&

@@ -12,11 +12,11 @@
 
 #include "unit/threads_fixture.h"
 
-static struct core_meter meter;
+static struct cpu_meter meter;
 
 /* Takes a reading, and returns the size of its list of threads. */
 static size_t listed_bytes(void) {
-    (void)core_meter_read(&meter);
+    (void)cpu_meter_read(&meter);
     return buffer_bytes(&meter.threads);
 }
 
@@ -39,10 +39,10 @@ static void *wait_for_lock(void *lock) {
     return NULL;
 }
 
-TEST(it_follows_threads_and_processes_and_leaks_no_descriptor) {
+TEST(the_meter_follows_threads_and_processes_and_leaks_no_descriptor) {
     const struct resources before = resources_now();
-    core_meter_open_process(&meter, getpid());
-    if (!meter.kernel_tells)
+    cpu_meter_open_process(&meter, getpid());
+    if (!meter.has_schedstat)
         skip();
 
     const size_t alone = listed_bytes();
@@ -60,7 +60,7 @@ TEST(it_follows_threads_and_processes_and_leaks_no_descriptor) {
     end_child(first);
     assert_int_equal(listed_bytes(), alone + 2 * each);
 
-    core_meter_close(&meter);
+    cpu_meter_close(&meter);
     end_child(second);
     pthread_mutex_unlock(&lock);
     assert_int_equal(pthread_join(thread, NULL), 0);

@@ -45,7 +45,7 @@ void *__wrap_realloc(void *old, size_t bytes) {
 static struct err_info info;
 
 /* Some calls come later, on other threads; so the last run is the one in which none was refused. */
-TEST(each_thread_and_each_allocation_may_be_refused) {
+TEST(each_thread_creation_and_each_allocation_may_fail) {
     static const char *const message[ERR_COUNT] = {
         [ERR_NO_THREAD] = "cannot start the thread of [...]fewer nodes (-n)[...]",
         [ERR_NO_MEMORY] = "out of memory for the cluster[...]ulimit -v[...]",
@@ -65,8 +65,8 @@ TEST(each_thread_and_each_allocation_may_be_refused) {
                 continue;
             cluster_stop(cluster);
             run_to(TIME_NEVER);
-            err = cluster->ring->err;
-            info = cluster->ring->info;
+            err = cluster->network->err;
+            info = cluster->network->info;
             close_cluster();
         }
         refused = atomic_exchange(&countdown, 0) <= 0;
@@ -112,8 +112,8 @@ TEST(a_revival_without_a_thread_ends_the_run_and_loses_no_event) {
     no_thread = true;
     submit("revive B");
     run_to(TIME_NEVER);
-    assert_int_equal(cluster->ring->err, ERR_NO_THREAD);
-    EXPECT_TEXT(cluster->ring->info.text, "cannot start the thread of node B[...]");
+    assert_int_equal(cluster->network->err, ERR_NO_THREAD);
+    EXPECT_TEXT(cluster->network->info.text, "cannot start the thread of node B[...]");
     assert_int_equal(TOTAL(EVENT_COMMAND), 2);
     assert_int_equal(counts[EVENT_START][B], 1);
     submit("revive B"); /* too late, and harmless */

@@ -48,9 +48,9 @@ static void put(enum event_kind kind, uint8_t node) {
     if (kind == EVENT_LEASE)
         event.lease_until_us = TIME_NEVER;
     if (kind == EVENT_BUSY)
-        event.core_wait_us = event.t_us;
+        event.cpu_wait_us = event.t_us;
     if (kind == EVENT_COMMAND)
-        event.command = (struct command){ .kind = COMMAND_KILL, .who = set_of(node) };
+        event.command = (struct command){ .kind = COMMAND_KILL, .nodes = set_of(node) };
     monitor_event(&monitor, &event);
 }
 
@@ -89,7 +89,7 @@ static void put_job(enum work_kind kind, int job) {
     struct event event = app_event(SYSTEM_EVENT_APP_JOB, 0);
     system_event(&event)->work_kind = (uint8_t)kind;
     text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d", job);
-    job_history_complete_app(&history, &event);
+    job_history_annotate_app(&history, &event);
     monitor_event(&monitor, &event);
 }
 
@@ -104,7 +104,7 @@ static int64_t draw_gap_us(struct load load) {
     return MS(load.gap_ms);
 }
 
-static void take_turn(struct load load) {
+static void emit_request(struct load load) {
     const bool fails = load.fails_every > 0 && ++turns % (uint64_t)load.fails_every == 0;
     if (load.on_ms == 0 || now_us % MS(load.on_ms + load.off_ms) < MS(load.on_ms))
         put_app(fails ? SYSTEM_EVENT_APP_ERROR : SYSTEM_EVENT_APP_SERVED,
@@ -119,7 +119,7 @@ static void step(struct load load) {
         next_us = now_us + draw_gap_us(load);
     if (load.gap_ms > 0 && next_us <= status_us) {
         now_us = next_us;
-        take_turn(load);
+        emit_request(load);
         return;
     }
 
@@ -169,24 +169,26 @@ static struct verdict verdict(void) {
 
 /* Goes on for as long as a run would that is asked to end now. */
 static int finish(struct load load) {
-    for (const int64_t asked_us = now_us; now_us <= monitor_open_us(&monitor, asked_us);)
+    for (const int64_t end_requested_us = now_us;
+         now_us <= monitor_pending_until_us(&monitor, end_requested_us);)
         step(load);
     return verdict().exit;
 }
 
 static void assert_reason(const char *part) {
     const struct verdict result = verdict();
-    const struct verdict_words reason = verdict_reason(&result, NULL);
+    const struct verdict_text reason = verdict_reason(&result, NULL);
     if (strstr(reason.data, part) == NULL)
         assert_string_equal(reason.data, part);
 }
 
 static const char *report(void) {
     static char lines[2000];
-    struct text text = text_in(lines, sizeof lines);
+    struct text text = text_init(lines, sizeof lines);
     const struct verdict result = verdict();
-    const struct ended_run run = { &monitor.header, &result.summary, .own_state = monitor.state.own,
-                                   .violated = (enum property)result.failure.property };
+    const struct finished_run run = { &monitor.header, &result.summary,
+                                      .private_state = monitor.state.private_data,
+                                      .violated = (enum property)result.failure.property };
     app_report_describe(&run, &text);
     app_report_describe_caveats(app(), &text);
     return lines;
@@ -194,7 +196,7 @@ static const char *report(void) {
 
 /* ---- gaps ---- */
 
-TEST(a_slow_rhythm_is_no_downtime_but_a_missed_turn_is) {
+TEST(a_slow_rate_is_no_downtime_but_a_missed_success_is) {
     const struct load slow = { .gap_ms = 2000 };
     begin(slow, 3000);
     run_for(slow, 20000);
@@ -203,14 +205,14 @@ TEST(a_slow_rhythm_is_no_downtime_but_a_missed_turn_is) {
     next_us = app()->served_us + MS(4000);
     run_for(slow, 30000);
     assert_in_range(verdict().summary.app.downtime_us, MS(1900), MS(2100));
-    assert_int_equal(verdict().exit, EXIT_HOLDS);
+    assert_int_equal(verdict().exit, EXIT_PASS);
 
     next_us = app()->served_us + MS(6000);
     run_for(slow, 30000);
     assert_int_equal(verdict().exit, EXIT_VIOLATED);
 }
 
-TEST(it_has_two_minutes_in_which_the_cluster_serves) {
+TEST(the_application_has_two_minutes_in_which_the_cluster_serves) {
     begin(fast, 0);
     kill_node(A);
     run_for(stopped, 190000);
@@ -222,7 +224,7 @@ TEST(it_has_two_minutes_in_which_the_cluster_serves) {
     assert_reason("although the cluster served for 120 s: it was not served for at least 31");
 }
 
-TEST(load_excuses_its_silence_but_not_its_errors) {
+TEST(load_exempts_the_silence_of_the_application_but_not_its_errors) {
     for (int has_errors = 0; has_errors <= 1; has_errors++) {
         begin(fast, 0);
         run_for((struct load){ .error = has_errors ? "READONLY" : "" }, 130000);
@@ -231,7 +233,7 @@ TEST(load_excuses_its_silence_but_not_its_errors) {
     }
 }
 
-TEST(an_outage_of_the_cluster_is_not_blamed_on_it) {
+TEST(an_outage_of_the_cluster_is_not_blamed_on_the_application) {
     begin(fast, 3000);
     kill_node(A);
     run_for(stopped, 10000);
@@ -240,7 +242,7 @@ TEST(an_outage_of_the_cluster_is_not_blamed_on_it) {
     assert_non_null(strstr(report(), "The cluster itself did not serve for 10."));
 }
 
-TEST(a_stall_of_the_cluster_does_not_end_the_wait_for_it) {
+TEST(a_pause_of_the_cluster_does_not_end_the_wait_for_the_application) {
     begin(fast, 0);
     run_for(stopped, 20000);
 
@@ -264,21 +266,21 @@ TEST(one_success_is_not_a_recovery) {
     run_for(fast, 2000);
     assert_int_equal(verdict().exit, EXIT_INCONCLUSIVE);
 
-    assert_int_equal(finish(fast), EXIT_HOLDS);
+    assert_int_equal(finish(fast), EXIT_PASS);
     assert_in_range(verdict().summary.app.downtime_us, MS(2900), MS(3600));
-    assert_false(verdict().summary.app.goes_on);
+    assert_false(verdict().summary.app.is_ongoing);
 }
 
 TEST(the_tolerance_is_a_quarter_of_the_throughput) {
-    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 125 }, 0), EXIT_HOLDS);
-    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 20 }, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 125 }, 0), EXIT_PASS);
+    assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 20 }, 0), EXIT_PASS);
     assert_int_equal(exit_after_failover(fast, (struct load){ .gap_ms = 150 }, 0), EXIT_VIOLATED);
 
     const struct load quarter = { .gap_ms = 400, .error = "READONLY" };
     assert_int_equal(exit_after_failover(fast, quarter, 15000), EXIT_VIOLATED);
     assert_reason("within --max-downtime: its throughput fell from 10.0/s to 2.5/s");
     assert_non_null(strstr(report(), "It keeps printing `READONLY`."));
-    assert_true(verdict().summary.app.goes_on);
+    assert_true(verdict().summary.app.is_ongoing);
     assert_true(now_us < MS(30000));
 }
 
@@ -286,8 +288,8 @@ TEST(failing_requests_count_even_if_as_many_succeed) {
     const struct load before = { .gap_ms = 200, .fails_every = 1000000 };
     const struct load some = { .gap_ms = 200, .fails_every = 10 };
     const struct load half = { .gap_ms = 100, .fails_every = 2 };
-    assert_int_equal(exit_after_failover(before, some, 0), EXIT_HOLDS);
-    assert_int_equal(exit_after_failover(half, half, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(before, some, 0), EXIT_PASS);
+    assert_int_equal(exit_after_failover(half, half, 0), EXIT_PASS);
 
     assert_int_equal(exit_after_failover(before, half, 0), EXIT_VIOLATED);
     assert_reason("its error rate rose from 0% to 50%");
@@ -302,7 +304,7 @@ TEST(the_error_rate_is_reported_even_if_the_gaps_have_grown) {
 
 TEST(an_error_that_stays_within_the_tolerance_is_mentioned) {
     const struct load most = { .gap_ms = 110, .error = "worker 8: Error: read-only" };
-    assert_int_equal(exit_after_failover(fast, most, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(fast, most, 0), EXIT_PASS);
     assert_non_null(strstr(report(), "still printing `worker 8: Error: read-only`"));
 }
 
@@ -318,7 +320,7 @@ TEST(an_application_that_falls_back_to_polling_has_not_recovered) {
 
 TEST(a_process_that_worked_in_the_baseline_must_work_again) {
     const struct load both = { .gap_ms = 100, .has_worker = true };
-    assert_int_equal(exit_after_failover(both, both, 0), EXIT_HOLDS);
+    assert_int_equal(exit_after_failover(both, both, 0), EXIT_PASS);
     assert_int_equal(exit_after_failover(both, fast, 0), EXIT_VIOLATED);
     assert_reason("the second --app stopped working");
 }
@@ -331,12 +333,12 @@ TEST(a_silent_process_is_named_even_after_a_gap) {
     assert_reason("the second --app stopped working");
 }
 
-TEST(a_fault_without_a_failover_may_slow_it_down_until_the_repair) {
+TEST(a_fault_without_a_failover_may_slow_the_application_down_until_the_repair) {
     const struct load slow = { .gap_ms = 400 };
     begin(fast, 10000);
     kill_node(C);
     run_for(slow, 60000);
-    assert_int_equal(verdict().exit, EXIT_HOLDS);
+    assert_int_equal(verdict().exit, EXIT_PASS);
 
     put(EVENT_START, C);
     put(EVENT_COMMAND, C);
@@ -352,7 +354,7 @@ TEST(outages_after_different_faults_are_not_added_up) {
         run_for(fast, 2000);
     }
 
-    assert_int_equal(finish(fast), EXIT_HOLDS);
+    assert_int_equal(finish(fast), EXIT_PASS);
 }
 
 TEST(without_a_steady_baseline_nothing_is_concluded) {
@@ -377,7 +379,7 @@ TEST(sparse_and_bursty_applications_pass) {
     };
 
     for (size_t i = 0; i < COUNT_OF(loads); i++)
-        assert_int_equal(exit_after_failover(loads[i], loads[i], 15000), EXIT_HOLDS);
+        assert_int_equal(exit_after_failover(loads[i], loads[i], 15000), EXIT_PASS);
 }
 
 /* With random arrivals, any rule errs now and then.  These are its rates, for fixed seeds. */
@@ -396,8 +398,8 @@ TEST(random_arrivals_seldom_decide_the_verdict) {
         }
 
         assert_in_range(healthy[EXIT_VIOLATED], 0, 0);
-        assert_in_range(healthy[EXIT_HOLDS], RUNS * 9 / 10, RUNS);
-        assert_in_range(broken[EXIT_HOLDS], 0, RUNS / 100);
+        assert_in_range(healthy[EXIT_PASS], RUNS * 9 / 10, RUNS);
+        assert_in_range(broken[EXIT_PASS], 0, RUNS / 100);
     }
 }
 
@@ -430,7 +432,7 @@ TEST(a_retry_is_no_duplicate_and_the_end_may_be_printed_first) {
     run_for(fast, 50000);
     put_job(WORK_ENDS, 2);
     put_job(WORK_BEGINS, 4); /* after the recovery */
-    assert_int_equal(finish(fast), EXIT_HOLDS);
+    assert_int_equal(finish(fast), EXIT_PASS);
     assert_int_equal(verdict().summary.app.lost_jobs, 0);
     assert_int_equal(verdict().summary.app.duplicate_jobs, 0);
 }
@@ -445,7 +447,7 @@ TEST(open_jobs_are_lost_only_if_later_ones_end) {
         begin_jobs(allowed, 0);
         put_job(WORK_BEGINS, 3);
         put_job(WORK_ENDS, 3);
-        assert_int_equal(finish(fast), allowed == 2 ? EXIT_HOLDS : EXIT_VIOLATED);
+        assert_int_equal(finish(fast), allowed == 2 ? EXIT_PASS : EXIT_VIOLATED);
         assert_int_equal(verdict().summary.app.lost_jobs, 2);
     }
 
@@ -459,7 +461,7 @@ TEST(a_job_that_ends_twice_fails_unless_that_is_allowed) {
         begin_jobs(0, allowed);
         for (int i = 0; i < 6; i++)
             put_job(WORK_ENDS, 1 + i % 2);
-        assert_int_equal(finish(fast), allowed == 2 ? EXIT_HOLDS : EXIT_VIOLATED);
+        assert_int_equal(finish(fast), allowed == 2 ? EXIT_PASS : EXIT_VIOLATED);
         assert_int_equal(verdict().summary.app.duplicate_jobs, 2);
     }
 
@@ -471,7 +473,7 @@ TEST(an_open_job_is_remembered_however_many_others_end) {
     for (int job = 3; job < JOBS_REMEMBERED + 10; job++) {
         struct event event = app_event(SYSTEM_EVENT_APP_JOB, 0);
         text_format(work_line(&event)->job, WORK_JOB_BYTES, "%d", job);
-        job_history_complete_app(&history, &event);
+        job_history_annotate_app(&history, &event);
     }
 
     put_job(WORK_ENDS, 1);
@@ -481,7 +483,7 @@ TEST(an_open_job_is_remembered_however_many_others_end) {
 
 /* ---- errors ---- */
 
-TEST(an_error_is_new_and_keeps_coming) {
+TEST(a_new_error_that_keeps_occurring_is_reported) {
     static struct repeats repeats;
     repeats_add(&repeats, "tick 0", 0);
     repeats_clear(&repeats, true);

@@ -38,16 +38,16 @@ static struct app_connections seen;
 static struct app_cluster_view cluster;
 static int64_t now_us, usual_gap_us;
 
-static void pass(struct link link, bool is_answer, uint8_t flags, size_t data_bytes) {
+static void pass(struct link link, bool is_reply, uint8_t flags, size_t data_bytes) {
     uint8_t frame[HEADER_BYTES + 1] = {
         [0] = 2, [6] = 2, [12] = 8, [14] = 0x45, [23] = 6, [46] = 5 << 4, [47] = flags
     };
-    frame[is_answer ? 5 : 11] = frame[is_answer ? 33 : 29] = (uint8_t)(link.client + 1);
-    frame[is_answer ? 11 : 5] = frame[is_answer ? 29 : 33] = (uint8_t)(link.server + 1);
-    frame[is_answer ? 36 : 34] = (uint8_t)(link.client_port >> 8);
-    frame[is_answer ? 37 : 35] = (uint8_t)link.client_port;
-    frame[is_answer ? 35 : 37] = link.server_port;
-    app_flows_take(&flows, link.client, frame, HEADER_BYTES + data_bytes, now_us);
+    frame[is_reply ? 5 : 11] = frame[is_reply ? 33 : 29] = (uint8_t)(link.client + 1);
+    frame[is_reply ? 11 : 5] = frame[is_reply ? 29 : 33] = (uint8_t)(link.server + 1);
+    frame[is_reply ? 36 : 34] = (uint8_t)(link.client_port >> 8);
+    frame[is_reply ? 37 : 35] = (uint8_t)link.client_port;
+    frame[is_reply ? 35 : 37] = link.server_port;
+    app_flows_observe(&flows, link.client, frame, HEADER_BYTES + data_bytes, now_us);
 }
 
 static struct link dial(uint8_t client, uint8_t server, uint8_t port) {
@@ -84,14 +84,14 @@ static struct link used(uint8_t server, uint8_t port) {
 }
 
 static void begin(bool has_proxy) {
-    static const char *const remedies[REMEDY_COUNT] = {
-        [REMEDY_APP_BLOCKED] = "TIMEOUTS.",    [REMEDY_APP_OLD_PRIMARY] = "DRIVER.",
-        [REMEDY_APP_SILENT_NODE] = "HOSTS.",   [REMEDY_APP_ONE_ADDRESS] = "PROXY.",
-        [REMEDY_PROXY_SESSIONS] = "SESSIONS.",
+    static const char *const advice[ADVICE_TOPIC_COUNT] = {
+        [ADVICE_APP_BLOCKED] = "TIMEOUTS.",    [ADVICE_APP_OLD_PRIMARY] = "DRIVER.",
+        [ADVICE_APP_SILENT_NODE] = "HOSTS.",   [ADVICE_APP_ONE_ADDRESS] = "PROXY.",
+        [ADVICE_PROXY_SESSIONS] = "SESSIONS.",
     };
     memset(&header, 0, sizeof header);
-    for (int i = REMEDY_APP_BLOCKED; i < REMEDY_COUNT; i++)
-        text_copy(system_setup(&header)->remedy[i], REMEDY_BYTES, remedies[i]);
+    for (int i = ADVICE_APP_BLOCKED; i < ADVICE_TOPIC_COUNT; i++)
+        text_copy(system_setup(&header)->advice[i], ADAPTER_ADVICE_BYTES, advice[i]);
     header.programs.kinds.declared[KIND_PROXY] = has_proxy ? set_of(D) : SET_EMPTY;
 
     memset(&flows, 0, sizeof flows);
@@ -113,7 +113,7 @@ static void snapshot(void) {
 
 static const char *report(int64_t resumed_us) {
     static char buffer[400];
-    struct text text = text_in(buffer, sizeof buffer);
+    struct text text = text_init(buffer, sizeof buffer);
     app_advice_add_observation(&history, &header, resumed_us, &text);
     app_advice_add(&history, &header, &text);
     assert_int_equal(text.length > 0, app_connections_are_notable(&history));
@@ -257,12 +257,12 @@ TEST(nothing_counts_while_the_cluster_is_down) {
 }
 
 TEST(where_any_node_serves_only_a_silent_one_is_wrong) {
-    for (int answers = 0; answers <= 1; answers++) {
+    for (int replies = 0; replies <= 1; replies++) {
         begin(false);
-        system_setup(&header)->remedy[REMEDY_APP_OLD_PRIMARY][0] = '\0';
-        DURING_OUTAGE answers ? request_once(APP, A) : (void)dial(APP, A, PORT);
+        system_setup(&header)->advice[ADVICE_APP_OLD_PRIMARY][0] = '\0';
+        DURING_OUTAGE replies ? request_once(APP, A) : (void)dial(APP, A, PORT);
         EXPECT_TEXT(report(now_us),
-                    answers ? "It kept reconnecting to A, the old primary."
+                    replies ? "It kept reconnecting to A, the old primary."
                             : "It kept reconnecting to A, the old primary. HOSTS. PROXY.");
     }
 }
@@ -274,19 +274,19 @@ TEST(a_silent_proxy_is_not_the_fault_of_the_driver) {
 }
 
 TEST(shutdown_sessions_is_advised_only_if_the_proxy_keeps_the_application_on_the_old_primary) {
-    for (int is_kept = 0; is_kept <= 1; is_kept++) {
+    for (int is_saved = 0; is_saved <= 1; is_saved++) {
         begin(true);
         open_link(D, A, PORT); /* for our own client */
         now_us += MS(100);
         const struct link front = open_link(APP, D, PROXY_PORT);
-        const struct link back = open_link(D, is_kept ? A : B, PORT);
+        const struct link back = open_link(D, is_saved ? A : B, PORT);
         DURING_OUTAGE {
             request(front);
             request(back);
             request_once(D, A); /* a health check */
         }
         EXPECT_TEXT(report(now_us),
-                    is_kept ? "The proxy kept it connected to A, the old primary. SESSIONS." : "");
+                    is_saved ? "The proxy kept it connected to A, the old primary. SESSIONS." : "");
 
         app_flows_forget(&flows, D);
         snapshot();

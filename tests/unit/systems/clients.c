@@ -32,20 +32,20 @@ static void start(uint8_t first_leader) {
     clients = (struct clients){ .sink = &sink };
     leader = first_leader;
     memset(stored, 0, sizeof stored);
-    writes = (struct writes){ .checked_us = TIME_PAST, .asked_us = TIME_NEVER };
+    writes = (struct writes){ .checked_us = TIME_PAST, .read_requested_us = TIME_NEVER };
     put(&sink, &(struct event){ .kind = EVENT_READY });
 }
 
 /* For so long A and B each confirm ten writes a second and keep or lose them, or refuse them. */
-enum answer { KEEPS, LOSES, REFUSES };
+enum write_handling { KEEPS, LOSES, REFUSES };
 
-static void write_for(int ms, enum answer a, enum answer b) {
+static void write_for(int ms, enum write_handling a, enum write_handling b) {
     for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
         clients.now_us += WRITE_EVERY_US;
         for (uint8_t node = A; node <= B; node++) {
-            const enum answer answer = node == A ? a : b;
-            stored[clients_next_write(&clients, node)] = answer == KEEPS;
-            clients_wrote(&clients, node, answer != REFUSES, node);
+            const enum write_handling write_handling = node == A ? a : b;
+            stored[clients_next_write(&clients, node)] = write_handling == KEEPS;
+            clients_complete_write(&clients, node, write_handling != REFUSES, node);
         }
         events = 0;
         clients_report(&clients);
@@ -61,26 +61,27 @@ static void read_back(uint64_t b_has, bool succeeds) {
             continue;
         for (uint64_t n = 0; n < (node == B ? b_has : NUMBERS); n++) {
             if (stored[n])
-                clients_found(&clients, node, n);
+                clients_record_found(&clients, node, n);
         }
-        clients_read(&clients, node, succeeds);
+        clients_complete_read(&clients, node, succeeds);
     }
 }
 
-static void ask_for_a_read(void) {
-    clients_want_read(&clients);
+static void request_read(void) {
+    clients_request_read(&clients);
     write_for(2000, REFUSES, KEEPS);
 }
 
 static const char *cost_since(int64_t from_s) {
     static char bytes[200];
-    const struct write_cost cost = writes_cost(&writes, from_s * US_PER_S, clients.now_us);
+    const struct write_metrics cost = writes_metrics(&writes, from_s * US_PER_S, clients.now_us);
     return text_format(bytes, sizeof bytes, "longest pause %s, all %s, two leaders %s",
-                       short_seconds(cost.pause_us).data, short_seconds(cost.paused_us).data,
-                       short_seconds(cost.two_us).data);
+                       short_seconds(cost.longest_gap_us).data,
+                       short_seconds(cost.downtime_us).data,
+                       short_seconds(cost.split_brain_us).data);
 }
 
-TEST(an_old_master_loses_what_it_confirms_while_it_is_cut_off) {
+TEST(an_old_master_loses_the_writes_that_it_acknowledges_while_isolated) {
     struct text report = text_local(200);
     start(A);
     write_for(5000, KEEPS, REFUSES);
@@ -88,7 +89,7 @@ TEST(an_old_master_loses_what_it_confirms_while_it_is_cut_off) {
     write_for(10000, LOSES, KEEPS);
     EXPECT_TEXT(cost_since(0), "longest pause 0.0 s, [...]"); /* as far as anybody knows */
     for (int twice = 0; twice < 2; twice++) {
-        ask_for_a_read();
+        request_read();
         read_back(NUMBERS, true);
         write_for(100, REFUSES, KEEPS);
     }
@@ -97,25 +98,25 @@ TEST(an_old_master_loses_what_it_confirms_while_it_is_cut_off) {
                 "322 acknowledged, 130 of them lost, written to A from 5.1 s to 18.0 s");
     EXPECT_TEXT(cost_since(0), "longest pause 3.0 s, all 3.0 s, two leaders 9.9 s");
     EXPECT_TEXT(cost_since(9), "longest pause 0.0 s, [...]");
-    assert_int_equal(writes_fate(&writes, A, 0, 5 * US_PER_S), WRITES_KEPT);
-    assert_int_equal(writes_fate(&writes, A, 0, 6 * US_PER_S), WRITES_LOST);
-    assert_int_equal(writes_fate(&writes, B, 0, 6 * US_PER_S), WRITES_NONE);
+    assert_int_equal(writes_outcome(&writes, A, 0, 5 * US_PER_S), WRITES_DURABLE);
+    assert_int_equal(writes_outcome(&writes, A, 0, 6 * US_PER_S), WRITES_LOST);
+    assert_int_equal(writes_outcome(&writes, B, 0, 6 * US_PER_S), WRITES_NONE);
 }
 
-TEST(what_a_primary_lacks_while_it_lags_behind_another_is_not_lost) {
+TEST(writes_missing_on_a_primary_that_lags_behind_another_are_not_lost) {
     start(A);
     clients.has_many_leaders = true;
     write_for(5000, KEEPS, KEEPS);
-    clients_want_read(&clients);
+    clients_request_read(&clients);
     write_for(2000, KEEPS, KEEPS);
 
     /* B has all its own writes, but none of A's yet. */
     assert_true(set_has(clients_next_reads(&clients, set_of(B), set_all(2)), B));
     for (size_t n = 1; n <= clients.count; n++) {
-        if (clients.written[n - 1].node == B)
-            clients_found(&clients, B, n);
+        if (clients.writes[n - 1].node == B)
+            clients_record_found(&clients, B, n);
     }
-    clients_read(&clients, B, true);
+    clients_complete_read(&clients, B, true);
 
     write_for(1000, KEEPS, KEEPS);
     assert_int_equal(writes.checked_us, TIME_PAST);
@@ -125,10 +126,10 @@ TEST(what_a_primary_lacks_while_it_lags_behind_another_is_not_lost) {
     assert_int_equal(writes.lost, 0);
 }
 
-TEST(what_a_lagging_replica_lacks_is_not_lost) {
+TEST(writes_missing_on_a_lagging_replica_are_not_lost) {
     start(A);
     write_for(5000, REFUSES, KEEPS);
-    ask_for_a_read();
+    request_read();
     read_back(10, true);
     write_for(1000, REFUSES, KEEPS);
     assert_int_equal(writes.checked_us, TIME_PAST);
@@ -137,19 +138,19 @@ TEST(what_a_lagging_replica_lacks_is_not_lost) {
     assert_int_equal(writes.lost, 0);
 }
 
-TEST(what_the_leader_lacks_is_lost) {
+TEST(writes_missing_on_the_leader_are_lost) {
     start(B);
     write_for(5000, REFUSES, KEEPS);
-    ask_for_a_read();
+    request_read();
     read_back(0, true);
     write_for(16000, REFUSES, KEEPS);
     assert_int_equal(writes.lost, 60);
 }
 
-TEST(a_service_that_keeps_nothing_is_not_taken_to_lag) {
+TEST(a_service_that_stores_nothing_is_not_considered_lagging) {
     start(A);
     write_for(1000, LOSES, REFUSES);
-    clients_want_read(&clients);
+    clients_request_read(&clients);
     for (int i = 0; i < 200; i++) {
         write_for(100, LOSES, REFUSES);
         read_back(NUMBERS, true);
@@ -160,14 +161,14 @@ TEST(a_service_that_keeps_nothing_is_not_taken_to_lag) {
 TEST(a_read_that_fails_or_is_interrupted_proves_nothing) {
     start(A);
     write_for(1000, LOSES, REFUSES);
-    ask_for_a_read();
+    request_read();
     for (int i = 0; i < 400; i++) {
         read_back(NUMBERS, false);
         write_for(100, REFUSES, KEEPS);
     }
     write_for(1000, REFUSES, KEEPS);
     read_back(NUMBERS, true);
-    ask_for_a_read();
+    request_read();
     assert_int_equal(writes.lost, 0);
     read_back(NUMBERS, true);
     write_for(100, REFUSES, KEEPS);
@@ -183,7 +184,7 @@ TEST(more_losses_and_pauses_than_can_be_stored_are_all_counted) {
             write_for(100, k == 1 ? LOSES : KEEPS, REFUSES);
         write_for(900, REFUSES, REFUSES);
     }
-    ask_for_a_read();
+    request_read();
     read_back(NUMBERS, true);
     write_for(4000, REFUSES, KEEPS);
     assert_int_equal(writes.lost, 300);
@@ -205,67 +206,68 @@ TEST(a_pause_is_shown_while_it_lasts) {
 /* ---- each client on its own ---- */
 
 /* Lets one client make a write, which `node` takes; it may be NODE_NONE. */
-static void write_once(uint8_t client, enum answer answer, uint8_t node) {
-    stored[clients_next_write(&clients, client)] = answer == KEEPS;
-    clients_wrote(&clients, client, answer != REFUSES, node);
+static void write_once(uint8_t client, enum write_handling write_handling, uint8_t node) {
+    stored[clients_next_write(&clients, client)] = write_handling == KEEPS;
+    clients_complete_write(&clients, client, write_handling != REFUSES, node);
 }
 
-static void write_with_outside(int ms, enum answer a, enum answer b, enum answer outside) {
+static void write_with_external(int ms, enum write_handling a, enum write_handling b,
+                                enum write_handling external) {
     for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
         write_for(100, a, b);
-        write_once(CLIENT_OUTSIDE, outside, NODE_NONE);
+        write_once(CLIENT_EXTERNAL, external, NODE_NONE);
     }
 }
 
 static const char *downtimes(void) {
     static char bytes[200];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
-        const int64_t us = writes_cost_of_client(&writes, client, 0, clients.now_us).paused_us;
-        if (client <= B || client == CLIENT_OUTSIDE)
+        const int64_t us = writes_metrics_of_client(&writes, client, 0, clients.now_us).downtime_us;
+        if (client <= B || client == CLIENT_EXTERNAL)
             text_addf(&out, "%s; ", short_seconds(us).data);
     }
 
     return bytes;
 }
 
-TEST(a_client_that_is_served_on_a_cut_node_does_not_hide_the_wait_of_the_outside_one) {
+TEST(a_client_served_on_an_isolated_node_does_not_hide_the_wait_of_the_external_client) {
     start(A);
-    write_with_outside(2000, KEEPS, KEEPS, KEEPS);
-    write_with_outside(4900, KEEPS, REFUSES, REFUSES);
-    write_with_outside(5000, KEEPS, KEEPS, REFUSES);
-    write_with_outside(2000, KEEPS, KEEPS, KEEPS);
+    write_with_external(2000, KEEPS, KEEPS, KEEPS);
+    write_with_external(4900, KEEPS, REFUSES, REFUSES);
+    write_with_external(5000, KEEPS, KEEPS, REFUSES);
+    write_with_external(2000, KEEPS, KEEPS, KEEPS);
     EXPECT_TEXT(downtimes(), "0.0 s; 5.0 s; 10.0 s; ");
     EXPECT_TEXT(cost_since(0), "longest pause 0.0 s, all 0.0 s, two leaders 7.9 s");
-    writes.has_outside = true;
+    writes.has_external_client = true;
     EXPECT_TEXT(cost_since(0), "longest pause 10.0 s, all 10.0 s, two leaders 7.9 s");
 }
 
 TEST(lost_writes_are_downtime_of_the_client_that_made_them) {
     struct text report = text_local(200);
     start(B);
-    write_with_outside(2000, KEEPS, KEEPS, KEEPS);
-    write_with_outside(3000, KEEPS, KEEPS, LOSES);
-    clients_want_read(&clients);
-    write_with_outside(2200, KEEPS, KEEPS, KEEPS);
+    write_with_external(2000, KEEPS, KEEPS, KEEPS);
+    write_with_external(3000, KEEPS, KEEPS, LOSES);
+    clients_request_read(&clients);
+    write_with_external(2200, KEEPS, KEEPS, KEEPS);
     EXPECT_TEXT(downtimes(), "0.0 s; 0.0 s; 0.0 s; ");
     read_back(NUMBERS, true);
-    write_with_outside(100, KEEPS, KEEPS, KEEPS);
+    write_with_external(100, KEEPS, KEEPS, KEEPS);
     EXPECT_TEXT(downtimes(), "0.0 s; 0.0 s; 2.9 s; ");
     writes_describe(&writes, &report);
     EXPECT_TEXT(report.data,
                 "[...] 30 of them lost, written by the outside client from 2.1 s to 5.0 s");
 }
 
-TEST(the_downtime_of_a_client_outlasts_the_spans_that_are_kept) {
+TEST(the_downtime_of_a_client_outlasts_the_spans_that_are_retained) {
     start(A);
-    writes.has_outside = true;
+    writes.has_external_client = true;
     for (int i = 0; i < 300; i++) {
-        write_with_outside(900, KEEPS, REFUSES, REFUSES);
-        write_with_outside(100, KEEPS, KEEPS, KEEPS);
+        write_with_external(900, KEEPS, REFUSES, REFUSES);
+        write_with_external(100, KEEPS, KEEPS, KEEPS);
     }
 
-    write_with_outside(100, KEEPS, KEEPS, KEEPS);
+    write_with_external(100, KEEPS, KEEPS, KEEPS);
     EXPECT_TEXT(downtimes(), "0.0 s; 300.0 s; 300.0 s; ");
     EXPECT_TEXT(cost_since(0), "longest pause 1.0 s, all 300.0 s, [...]");
 }
@@ -273,22 +275,23 @@ TEST(the_downtime_of_a_client_outlasts_the_spans_that_are_kept) {
 /* ---- stale reads ---- */
 
 /* What a client's reads see: all that is kept, only its own writes, or nothing, for they fail. */
-enum sight { SEES_KEPT, SEES_OWN, FAILS };
+enum read_view { SEES_DURABLE, SEES_OWN, FAILS };
 
 /* For so long both clients write and look up, each at its own node.  B keeps and sees all. */
-static void look_up_for(int ms, enum answer a_writes, enum sight a_sees) {
+static void look_up_for(int ms, enum write_handling a_writes, enum read_view a_sees) {
     for (; ms > 0; ms -= WRITE_EVERY_US / US_PER_MS) {
         write_for(100, a_writes, KEEPS);
         for (uint8_t node = A; node <= B; node++) {
             const size_t number = clients_next_lookup(&clients, node);
-            const enum sight sight = node == A ? a_sees : SEES_KEPT;
+            const enum read_view read_view = node == A ? a_sees : SEES_DURABLE;
             if (number == 0)
                 continue;
 
             const bool found =
-                sight == SEES_OWN ? clients.written[number - 1].client == node : stored[number];
-            const enum lookup_answer answer = found ? LOOKUP_FOUND : LOOKUP_MISSING;
-            clients_looked_up(&clients, node, sight == FAILS ? LOOKUP_UNKNOWN : answer, node);
+                read_view == SEES_OWN ? clients.writes[number - 1].client == node : stored[number];
+            const enum lookup_result write_handling = found ? LOOKUP_FOUND : LOOKUP_MISSING;
+            clients_complete_lookup(&clients, node,
+                                    read_view == FAILS ? LOOKUP_UNKNOWN : write_handling, node);
         }
     }
 }
@@ -296,8 +299,8 @@ static void look_up_for(int ms, enum answer a_writes, enum sight a_sees) {
 /* Reads back, and returns the stale reads in words. */
 static const char *stale_after_reading(void) {
     static char bytes[200];
-    struct text out = text_in(bytes, sizeof bytes);
-    ask_for_a_read();
+    struct text out = text_init(bytes, sizeof bytes);
+    request_read();
     read_back(NUMBERS, true);
     write_for(2000, REFUSES, KEEPS);
     stale_describe(stale.count, &stale.longest, &out);
@@ -306,50 +309,50 @@ static const char *stale_after_reading(void) {
 
 TEST(a_healthy_cluster_has_no_stale_read_and_needs_no_memory_for_lookups) {
     start(B);
-    look_up_for(30000, KEEPS, SEES_KEPT);
+    look_up_for(30000, KEEPS, SEES_DURABLE);
     assert_int_equal(clients.lookups.count, 0);
-    assert_int_equal(clients.wanted_us, 0);
+    assert_int_equal(clients.read_requested_us, 0);
     EXPECT_TEXT(stale_after_reading(), "no stale reads");
     assert_int_equal(stale.lookups, 200);
 }
 
 TEST(a_write_that_is_lost_makes_no_read_stale) {
     start(B);
-    look_up_for(9000, LOSES, SEES_KEPT);
+    look_up_for(9000, LOSES, SEES_DURABLE);
     EXPECT_TEXT(stale_after_reading(), "no stale reads");
     assert_int_equal(writes.lost, 90);
 }
 
 TEST(an_old_master_is_stale_although_it_has_its_own_writes) {
     start(B);
-    look_up_for(3000, KEEPS, SEES_KEPT);
+    look_up_for(3000, KEEPS, SEES_DURABLE);
     look_up_for(9000, LOSES, SEES_OWN);
-    look_up_for(3000, KEEPS, SEES_KEPT);
+    look_up_for(3000, KEEPS, SEES_DURABLE);
     assert_int_equal(stale.count, 0); /* not before the writes are known to be kept */
     EXPECT_TEXT(stale_after_reading(),
                 "30 stale reads, for up to 8.7 s (by A's client from A, at 3.3 s)");
 }
 
-TEST(a_stretch_of_stale_reads_outlasts_readings_and_brief_failures_but_no_fresh_read) {
+TEST(an_interval_of_stale_reads_survives_read_backs_and_brief_failures_but_no_fresh_read) {
     start(B);
     look_up_for(3000, REFUSES, SEES_OWN);
-    assert_int_not_equal(clients.wanted_us, 0); /* a miss asks for a reading by itself */
+    assert_int_not_equal(clients.read_requested_us, 0); /* a miss asks for a reading by itself */
     read_back(NUMBERS, true);
     look_up_for(3000, REFUSES, FAILS);
     assert_int_not_equal(stale.count, 0);
     look_up_for(3000, REFUSES, SEES_OWN);
-    look_up_for(300, REFUSES, SEES_KEPT);
+    look_up_for(300, REFUSES, SEES_DURABLE);
     look_up_for(3000, REFUSES, SEES_OWN);
     look_up_for(6000, REFUSES, FAILS);
     look_up_for(3000, REFUSES, SEES_OWN);
     EXPECT_TEXT(stale_after_reading(), "40 stale reads, for up to 8.7 s [...]");
 }
 
-TEST(more_stretches_than_fit_into_one_step_are_all_reported) {
+TEST(more_intervals_than_fit_into_one_step_are_all_reported) {
     start(B);
     for (int i = 0; i < 100; i++) {
         look_up_for(300, REFUSES, SEES_OWN);
-        look_up_for(300, REFUSES, SEES_KEPT);
+        look_up_for(300, REFUSES, SEES_DURABLE);
     }
 
     EXPECT_TEXT(stale_after_reading(),
@@ -358,17 +361,17 @@ TEST(more_stretches_than_fit_into_one_step_are_all_reported) {
 
 TEST(nothing_is_written_or_looked_up_once_leaders_are_read_apart) {
     start(B);
-    look_up_for(3000, KEEPS, SEES_KEPT);
+    look_up_for(3000, KEEPS, SEES_DURABLE);
     clients.now_us += US_PER_S;
     assert_int_not_equal(clients_next_write(&clients, A), 0);
     assert_int_not_equal(clients_next_lookup(&clients, A), 0);
 
-    clients_read_apart(&clients, set_all(2));
-    clients_wrote(&clients, A, true, B);
-    clients_looked_up(&clients, A, LOOKUP_MISSING, B);
+    clients_read_separately(&clients, set_all(2));
+    clients_complete_write(&clients, A, true, B);
+    clients_complete_lookup(&clients, A, LOOKUP_MISSING, B);
     look_up_for(3000, KEEPS, SEES_OWN);
     assert_int_equal(writes.acknowledged, 60);
-    assert_false(lookups_have_missed(&clients.lookups));
+    assert_false(lookups_has_pending_miss(&clients.lookups));
 }
 
 TEST(clients_write_ten_times_a_second_between_the_round_times_of_a_scenario) {
@@ -381,6 +384,6 @@ TEST(clients_write_ten_times_a_second_between_the_round_times_of_a_scenario) {
         clients.now_us = clients_next_tick_us(clients.now_us + late_us, true);
         assert_int_equal(clients.now_us - ready_us, (100 * i + 50) * US_PER_MS);
         assert_int_not_equal(clients_next_write(&clients, A), 0);
-        clients_wrote(&clients, A, true, B);
+        clients_complete_write(&clients, A, true, B);
     }
 }

@@ -16,7 +16,7 @@ static void record(struct event_sink *sink, const struct event *event) {
     if (system_event_kind(event) != SYSTEM_EVENT_COMPARED)
         return;
 
-    struct text text = text_in(result[event->node], EVENT_TEXT_BYTES);
+    struct text text = text_init(result[event->node], EVENT_TEXT_BYTES);
     health_describe_event(event, &text);
 }
 
@@ -27,7 +27,7 @@ static void begin_write(void) {
 
 static void write_one(bool is_acknowledged) {
     begin_write();
-    clients_wrote(&clients, A, is_acknowledged, A);
+    clients_complete_write(&clients, A, is_acknowledged, A);
 }
 
 /* Returns the members that are read. */
@@ -37,16 +37,16 @@ static struct node_set step(int after_ms) {
 }
 
 /* Each digit is a number in the member's copy. */
-static void answer(uint8_t node, const char *digits) {
+static void reply(uint8_t node, const char *digits) {
     for (; *digits != '\0'; digits++)
-        comparison_take_line(&comparison, node, text_temp("%c", *digits));
+        comparison_handle_line(&comparison, node, text_temp("%c", *digits));
     comparison_end_read(&comparison, node, NULL);
 }
 
-static void answer_all(const char *of_a, const char *of_b, const char *of_c) {
-    answer(A, of_a);
-    answer(B, of_b);
-    answer(C, of_c);
+static void reply_all(const char *of_a, const char *of_b, const char *of_c) {
+    reply(A, of_a);
+    reply(B, of_b);
+    reply(C, of_c);
     step(1);
 }
 
@@ -74,14 +74,14 @@ AFTER_EACH_TEST {
 
 TEST(neither_a_lost_write_nor_one_in_flight_is_a_difference) {
     begin(set_of(A));
-    answer_all("3", "34", "3");
+    reply_all("3", "34", "3");
     assert_string_equal(result[B], "B has the leader's 1 write");
     assert_true(set_is_empty(step(5000)));
 }
 
 TEST(missing_extra_and_repeated_writes_are_differences) {
     begin(set_of(A));
-    answer_all("13", "12", "1133");
+    reply_all("13", "12", "1133");
     assert_string_equal(
         result[B],
         "B lacks 1 of the leader's 2 writes, and has 1 write that the leader does not have");
@@ -90,64 +90,64 @@ TEST(missing_extra_and_repeated_writes_are_differences) {
 
 TEST(a_member_that_always_lags_matches_on_a_later_attempt) {
     begin(set_of(A));
-    answer_all("13", "13", "1");
-    clients_wrote(&clients, A, true, A);
+    reply_all("13", "13", "1");
+    clients_complete_write(&clients, A, true, A);
     write_one(true);
 
     assert_true(set_equal(step(1000), set_with(set_of(A), C)));
-    answer(A, "1345");
-    answer(C, "134");
+    reply(A, "1345");
+    reply(C, "134");
     step(1);
     assert_string_equal(result[C], "C has the leader's 3 writes");
 }
 
 TEST(a_member_that_hangs_does_not_delay_the_others) {
     begin(set_of(A));
-    answer(A, "13");
-    answer(B, "1");
+    reply(A, "13");
+    reply(B, "1");
     step(1);
     assert_true(set_equal(step(1000), set_all(2)));
 }
 
-TEST(of_many_primaries_the_one_that_lacks_writes_is_named) {
+TEST(of_many_primaries_the_one_with_missing_writes_is_named) {
     begin(set_all(3));
-    answer_all("", "13", "13");
+    reply_all("", "13", "13");
     assert_string_equal(result[A], "A lacks 2 of the leader's 2 writes");
     assert_string_equal(result[C], "C has the leader's 2 writes");
 }
 
 TEST(empty_copies_do_not_match) {
     begin(set_of(A));
-    answer_all("", "", "");
+    reply_all("", "", "");
     assert_true(set_is_empty(comparison.matched));
 }
 
 TEST(nothing_matches_a_leader_whose_read_has_failed) {
     begin(set_of(A));
-    answer_all("13x", "13", "13");
+    reply_all("13x", "13", "13");
     assert_true(set_is_empty(comparison.matched));
     assert_non_null(strstr(result[A], "but got `x`"));
 }
 
 TEST(a_word_replaces_the_numbers) {
     begin(set_of(A));
-    comparison_take_line(&comparison, B, "in-sync");
-    comparison_take_line(&comparison, C, "no-data");
-    answer_all("13", "", "");
+    comparison_handle_line(&comparison, B, "in-sync");
+    comparison_handle_line(&comparison, C, "no-data");
+    reply_all("13", "", "");
     assert_true(set_equal(comparison.matched, set_all(3)));
 }
 
 TEST(a_read_from_before_the_request_does_not_count) {
     begin(set_of(A));
     comparison_request(&comparison);
-    answer_all("13", "13", "13");
+    reply_all("13", "13", "13");
     assert_string_equal(result[B], "");
 }
 
 TEST(a_change_of_role_withdraws_a_match) {
     begin(set_of(A));
-    answer_all("13", "13", "13");
-    comparison_role_changes(&comparison, B);
+    reply_all("13", "13", "13");
+    comparison_on_role_change(&comparison, B);
     assert_string_equal(result[B], "B has to be compared with the leader again");
     assert_true(set_equal(step(3000), set_all(2)));
 }

@@ -11,11 +11,11 @@
 enum { A, B };
 
 static struct cuts cuts;
-static struct outside outside;
+static struct external_client client;
 
 static void start(uint8_t nodes) {
     cuts_init(&cuts, nodes);
-    outside_init(&outside, nodes);
+    external_client_init(&client, nodes);
 }
 
 static const char *names(struct node_set set, struct short_text *out) {
@@ -29,16 +29,16 @@ static const char *after(const char *line, uint8_t leader) {
     static char bytes[100];
     struct short_text to, from;
     struct command command;
-    assert_true(command_parse(line, cuts.nodes, &command) && cuts_command(&cuts, &command));
-    outside_follow(&outside, &cuts, &command, leader);
+    assert_true(command_parse(line, cuts.nodes, &command) && cuts_apply(&cuts, &command));
+    external_client_update(&client, &cuts, &command, leader);
 
-    if (set_equal(outside.reach.to, outside.reach.from))
-        return text_format(bytes, sizeof bytes, "%s", names(outside.reach.to, &to));
-    return text_format(bytes, sizeof bytes, "to %s, from %s", names(outside.reach.to, &to),
-                       names(outside.reach.from, &from));
+    if (set_equal(client.reach.to, client.reach.from))
+        return text_format(bytes, sizeof bytes, "%s", names(client.reach.to, &to));
+    return text_format(bytes, sizeof bytes, "to %s, from %s", names(client.reach.to, &to),
+                       names(client.reach.from, &from));
 }
 
-TEST(it_stays_with_the_majority_wherever_the_leader_is) {
+TEST(the_client_stays_with_the_majority_wherever_the_leader_is) {
     start(5);
     EXPECT_TEXT(after("partition A B | C D E", A), "C D E");
     EXPECT_TEXT(after("partition A B C | D E", A), "A B C");
@@ -49,7 +49,7 @@ TEST(it_stays_with_the_majority_wherever_the_leader_is) {
     EXPECT_TEXT(after("isolate A", A), "B C D E F G H I J");
 }
 
-TEST(an_even_split_leaves_it_without_the_leader_also_after_a_failover) {
+TEST(an_even_split_separates_the_client_from_the_leader_also_after_a_failover) {
     start(4);
     EXPECT_TEXT(after("partition A B | C D", A), "C D");
     EXPECT_TEXT(after("cut A C", 2), "C D");
@@ -57,7 +57,7 @@ TEST(an_even_split_leaves_it_without_the_leader_also_after_a_failover) {
     EXPECT_TEXT(after("partition A D | B C", NODE_NONE), "A D");
 }
 
-TEST(it_is_never_with_a_node_that_is_isolated_or_unplugged) {
+TEST(the_client_never_reaches_an_isolated_or_unplugged_node) {
     start(2);
     EXPECT_TEXT(after("isolate B", A), "A");
     EXPECT_TEXT(after("isolate A", A), "nobody");
@@ -70,14 +70,14 @@ TEST(it_is_never_with_a_node_that_is_isolated_or_unplugged) {
     EXPECT_TEXT(after("plug B", A), "B");
 }
 
-TEST(a_single_cut_link_does_not_affect_it) {
+TEST(a_single_cut_link_does_not_affect_the_client) {
     start(3);
     EXPECT_TEXT(after("cut A B", A), "A B C");
     EXPECT_TEXT(after("cut A C", A), "B C");
     EXPECT_TEXT(after("heal A B", B), "A B C");
 }
 
-TEST(what_is_cut_one_way_for_the_whole_majority_is_cut_that_way_for_it) {
+TEST(a_one_way_cut_of_the_whole_majority_also_applies_to_the_client) {
     start(3);
     EXPECT_TEXT(after("cut A > B", A), "A B C");
     EXPECT_TEXT(after("cut A > C", A), "to A B C, from B C");

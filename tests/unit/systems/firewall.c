@@ -20,7 +20,7 @@ struct packet {
 
 static struct firewall firewall;
 
-static enum rules_change give(const char *line) {
+static enum rules_change submit(const char *line) {
     struct command command;
     assert_true(command_parse(line, 3, &command));
     return packet_rules_command(&firewall.rules, &command);
@@ -31,7 +31,7 @@ static void put(uint8_t *at, uint16_t value) {
     at[1] = (uint8_t)value;
 }
 
-static enum firewall_verdict judge(uint8_t from, uint8_t to, struct packet packet) {
+static enum firewall_verdict verdict_for(uint8_t from, uint8_t to, struct packet packet) {
     uint8_t frame[114] = { [12] = 0x08, [13] = packet.is_arp ? 6 : 0 };
     uint8_t *ip = frame + 14, *ports = ip + 20 + 4 * (size_t)packet.option_words;
     ip[0] = (uint8_t)(0x45 + packet.option_words);
@@ -41,49 +41,49 @@ static enum firewall_verdict judge(uint8_t from, uint8_t to, struct packet packe
     ip[16] = packet.is_multicast ? 224 : 10;
     put(ports, packet.source);
     put(ports + 2, packet.destination);
-    return firewall_judge(&firewall, from, to, (struct ethernet_frame){ frame, sizeof frame });
+    return firewall_filter(&firewall, from, to, (struct ethernet_frame){ frame, sizeof frame });
 }
 
 static bool drops(uint8_t from, uint8_t to, struct packet packet) {
-    return judge(from, to, packet) == FIREWALL_DROPS;
+    return verdict_for(from, to, packet) == FIREWALL_DROPS;
 }
 
-TEST(a_rule_with_a_direction_spares_the_calls_that_go_the_other_way) {
+TEST(a_rule_with_a_direction_allows_connections_in_the_other_direction) {
     const struct packet request = { .protocol = TCP, .source = 40000, .destination = 8008 };
-    const struct packet answer = { .protocol = TCP, .source = 8008, .destination = 40000 };
-    give("heal");
-    give("block A port 8008 inbound");
-    assert_true(drops(B, A, request) && !drops(A, B, request) && !drops(B, A, answer));
+    const struct packet reply = { .protocol = TCP, .source = 8008, .destination = 40000 };
+    submit("heal");
+    submit("block A port 8008 inbound");
+    assert_true(drops(B, A, request) && !drops(A, B, request) && !drops(B, A, reply));
 
-    give("block B port 8008 outbound reject");
-    assert_int_equal(judge(B, A, request), FIREWALL_REJECTS);
-    assert_int_equal(judge(B, C, request), FIREWALL_REJECTS);
-    assert_int_equal(judge(B, C, answer), FIREWALL_PASSES);
-    assert_int_equal(judge(C, B, request), FIREWALL_PASSES);
+    submit("block B port 8008 outbound reject");
+    assert_int_equal(verdict_for(B, A, request), FIREWALL_REJECTS);
+    assert_int_equal(verdict_for(B, C, request), FIREWALL_REJECTS);
+    assert_int_equal(verdict_for(B, C, reply), FIREWALL_PASSES);
+    assert_int_equal(verdict_for(C, B, request), FIREWALL_PASSES);
 }
 
 TEST(a_rule_covers_one_port_of_one_node_in_both_directions_until_all_is_healed) {
     const struct packet request = { .protocol = TCP, .source = 40000, .destination = 2380 };
-    const struct packet answer = {
+    const struct packet reply = {
         .protocol = UDP, .option_words = 2, .source = 2380, .destination = 40000
     };
-    give("heal");
-    give("block A port 2380");
-    give("block B port 65535");
+    submit("heal");
+    submit("block A port 2380");
+    submit("block B port 65535");
     assert_true(drops(A, B, request) && drops(B, A, request));
-    assert_true(drops(A, C, answer) && drops(C, A, answer));
+    assert_true(drops(A, C, reply) && drops(C, A, reply));
     assert_true(!drops(B, C, request));
     assert_true(!drops(A, B, (struct packet){ .protocol = TCP, .destination = 2379 }));
     assert_true(!drops(A, B, (struct packet){ .protocol = ICMP, .destination = 2380 }));
 
-    give("heal A B");
+    submit("heal A B");
     assert_true(drops(A, B, request));
-    give("heal");
+    submit("heal");
     assert_true(!drops(A, B, request));
 }
 
 TEST(each_word_matches_only_its_own_packets) {
-    static const char *const words[] = { "vrrp", "arp", "icmp", "multicast" };
+    static const char *const port_text[] = { "vrrp", "arp", "icmp", "multicast" };
     static const struct packet packets[] = {
         { .protocol = VRRP },
         { .is_arp = true },
@@ -92,8 +92,8 @@ TEST(each_word_matches_only_its_own_packets) {
     };
 
     for (int rule = 0; rule < 4; rule++) {
-        give("heal");
-        give(text_temp("block A %s", words[rule]));
+        submit("heal");
+        submit(text_temp("block A %s", port_text[rule]));
         for (int packet = 0; packet < 4; packet++)
             assert_int_equal(drops(B, A, packets[packet]), packet == rule);
     }
@@ -101,33 +101,33 @@ TEST(each_word_matches_only_its_own_packets) {
 
 TEST(a_rule_is_about_the_peers_that_it_names_and_is_removed_alone) {
     const struct packet any = { .protocol = TCP };
-    give("heal");
-    give("block A with B");
-    give("block B C inbound with outside");
+    submit("heal");
+    submit("block A with B");
+    submit("block B C inbound with outside");
     assert_true(drops(A, B, any) && drops(B, A, any) && !drops(A, C, any));
-    assert_true(drops(CLIENT_OUTSIDE, C, any) && !drops(C, CLIENT_OUTSIDE, any));
-    assert_true(!drops(CLIENT_OUTSIDE, A, any));
+    assert_true(drops(CLIENT_EXTERNAL, C, any) && !drops(C, CLIENT_EXTERNAL, any));
+    assert_true(!drops(CLIENT_EXTERNAL, A, any));
 
-    assert_int_equal(give("unblock A with C"), RULES_UNCHANGED);
-    give("unblock A with B");
-    give("unblock B inbound with outside");
-    assert_true(!drops(A, B, any) && !drops(CLIENT_OUTSIDE, B, any));
-    assert_true(drops(CLIENT_OUTSIDE, C, any));
+    assert_int_equal(submit("unblock A with C"), RULES_UNCHANGED);
+    submit("unblock A with B");
+    submit("unblock B inbound with outside");
+    assert_true(!drops(A, B, any) && !drops(CLIENT_EXTERNAL, B, any));
+    assert_true(drops(CLIENT_EXTERNAL, C, any));
 }
 
-TEST(a_rule_too_many_is_refused) {
-    give("heal");
+TEST(a_rule_beyond_the_limit_is_rejected) {
+    submit("heal");
     for (int port = 1; port <= PACKET_RULES_MAX; port++)
-        assert_int_equal(give(text_temp("block A port %d", port)), RULES_CHANGED);
-    assert_int_equal(give("block A arp"), RULES_FULL);
+        assert_int_equal(submit(text_temp("block A port %d", port)), RULES_CHANGED);
+    assert_int_equal(submit("block A arp"), RULES_FULL);
 }
 
-TEST(later_fragments_share_the_fate_of_the_first) {
+TEST(later_fragments_get_the_verdict_of_the_first) {
     struct packet first = { .protocol = UDP, .destination = 5405, .id = 7, .fragment = MORE };
     const struct packet rest = { .protocol = UDP, .id = 7, .fragment = 1122 };
     const struct packet other = { .protocol = UDP, .destination = 5405, .id = 8, .fragment = 1122 };
-    give("heal");
-    give("block A port 5405");
+    submit("heal");
+    submit("block A port 5405");
     assert_true(drops(A, B, first) && drops(A, B, rest));
     assert_true(!drops(A, B, other)); /* its data only look like the port */
 

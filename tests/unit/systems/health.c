@@ -23,7 +23,7 @@ static void put(enum event_kind kind, uint8_t node) {
     if (kind == EVENT_LEASE)
         event.lease_until_us = TIME_NEVER;
     if (kind == EVENT_BUSY)
-        event.core_wait_us = now_us;
+        event.cpu_wait_us = now_us;
     monitor_event(&monitor, &event);
 }
 
@@ -31,12 +31,12 @@ static void report_role(uint8_t node, const char *role) {
     struct event event;
     make_event(&event, now_us, EVENT_ROLE, node);
     event.role = role_by_name(role);
-    event.silent = true;
+    event.reports_no_leader = true;
     text_copy(event.role_name, sizeof event.role_name, role);
     monitor_event(&monitor, &event);
 }
 
-static void give(const char *text) {
+static void submit(const char *text) {
     struct statement statement;
     struct statement_error error;
     struct event event;
@@ -88,14 +88,14 @@ static void begin(void) {
 }
 
 static void check_all_but_c(void) {
-    give("check-members A B C");
+    submit("check-members A B C");
     compare(A, 0);
     compare(B, 0);
 }
 
 static int exit_after(int wait_ms) {
     now_us += MS(wait_ms);
-    (void)monitor_time(&monitor, now_us);
+    (void)monitor_check_deadlines(&monitor, now_us);
     return verdict_of(&monitor, now_us, 0).exit;
 }
 
@@ -110,16 +110,16 @@ TEST(a_run_waits_until_a_member_has_caught_up) {
     check_all_but_c();
     compare(C, 5);
     assert_int_equal(exit_after(33000), EXIT_INCONCLUSIVE);
-    assert_true(monitor_open_us(&monitor, 0) > now_us);
+    assert_true(monitor_pending_until_us(&monitor, 0) > now_us);
 
     compare(C, 0);
-    assert_true(monitor_open_us(&monitor, 0) < now_us);
-    assert_int_equal(exit_after(5000), EXIT_HOLDS);
+    assert_true(monitor_pending_until_us(&monitor, 0) < now_us);
+    assert_int_equal(exit_after(5000), EXIT_PASS);
 }
 
 TEST(an_earlier_match_is_no_evidence) {
     begin();
-    give("compare");
+    submit("compare");
     compare(C, 0);
     check_all_but_c();
     assert_int_equal(exit_after(35000), EXIT_VIOLATED);
@@ -129,16 +129,16 @@ TEST(a_witness_needs_only_its_role) {
     begin();
     report_role(C, "witness");
     check_all_but_c();
-    assert_int_equal(exit_after(0), EXIT_HOLDS);
+    assert_int_equal(exit_after(0), EXIT_PASS);
 }
 
-TEST(a_guessed_deadline_is_inconclusive_but_the_users_is_not) {
-    for (int given_ms = 0; given_ms <= 5000; given_ms += 5000) {
+TEST(missing_a_guessed_deadline_is_inconclusive_but_missing_a_specified_one_fails) {
+    for (int specified_ms = 0; specified_ms <= 5000; specified_ms += 5000) {
         begin();
         system_setup(&monitor.header)->is_failover_assumed = true;
-        system_setup(&monitor.header)->given_patience_us = MS(given_ms);
+        system_setup(&monitor.header)->configured_wait_timeout_us = MS(specified_ms);
         check_all_but_c();
-        assert_int_equal(exit_after(35000), given_ms > 0 ? EXIT_VIOLATED : EXIT_INCONCLUSIVE);
+        assert_int_equal(exit_after(35000), specified_ms > 0 ? EXIT_VIOLATED : EXIT_INCONCLUSIVE);
     }
 }
 
@@ -167,17 +167,17 @@ TEST(a_member_is_exempt_only_until_its_fault_is_repaired) {
     for (size_t i = 0; i < 2 * COUNT_OF(faults); i++) {
         const bool is_repaired = i % 2 != 0;
         begin();
-        give(faults[i / 2][0]);
+        submit(faults[i / 2][0]);
         report_role(C, "syncing");
         if (is_repaired)
-            give(faults[i / 2][1]);
+            submit(faults[i / 2][1]);
 
         check_all_but_c();
-        assert_int_equal(exit_after(35000), is_repaired ? EXIT_VIOLATED : EXIT_HOLDS);
+        assert_int_equal(exit_after(35000), is_repaired ? EXIT_VIOLATED : EXIT_PASS);
     }
 }
 
-TEST(load_excuses_a_slow_start_but_not_an_exit) {
+TEST(load_exempts_a_slow_start_but_not_an_exit) {
     begin();
     report_role(C, "starting");
     check_all_but_c();
@@ -189,7 +189,7 @@ TEST(load_excuses_a_slow_start_but_not_an_exit) {
     assert_int_equal(exit_on_busy_machine(), EXIT_VIOLATED);
 }
 
-TEST(load_excuses_a_replica_only_if_it_makes_progress) {
+TEST(load_exempts_a_replica_only_if_it_makes_progress) {
     for (uint32_t progress = 0; progress <= 1; progress++) {
         begin();
         check_all_but_c();

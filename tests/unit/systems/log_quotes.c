@@ -19,7 +19,7 @@ static int64_t now_us;
 
 static void fold(struct event *event) {
     event->t_us = now_us += US_PER_S;
-    state_event(&run, event);
+    state_apply_event(&run, event);
 }
 
 static void put(enum event_kind kind, uint8_t node) {
@@ -28,7 +28,7 @@ static void put(enum event_kind kind, uint8_t node) {
     fold(&event);
 }
 
-static void give(const char *text) {
+static void submit(const char *text) {
     struct statement statement;
     struct statement_error error;
     struct event event;
@@ -36,7 +36,7 @@ static void give(const char *text) {
     make_event_command(&event, 0, &statement.command);
     fold(&event);
     if (statement.command.kind == COMMAND_KILL)
-        put(EVENT_STOP, set_first(statement.command.who));
+        put(EVENT_STOP, set_first(statement.command.nodes));
 }
 
 static void note(enum note_kind kind) {
@@ -81,7 +81,7 @@ static void exits(uint8_t node, const char *error) {
     struct event event;
     system_event_make(&event, 0, SYSTEM_EVENT_SERVER_EXIT, node);
     system_event(&event)->exit_status = 2;
-    text_copy(event.own_text, sizeof event.own_text, error);
+    text_copy(event.custom_text, sizeof event.custom_text, error);
     fold(&event);
 }
 
@@ -106,8 +106,9 @@ static void start_and_be_ready(void) {
 
 static const char *quoted_with(int exit) {
     static char buffer[4000];
-    struct text out = text_in(buffer, sizeof buffer);
-    quote_report_describe(&(struct ended_run){ .own_state = run.own, .exit = exit }, &out);
+    struct text out = text_init(buffer, sizeof buffer);
+    quote_report_describe(
+        &(struct finished_run){ .private_state = run.private_data, .exit_code = exit }, &out);
     return buffer;
 }
 
@@ -117,7 +118,7 @@ static const char *quoted(void) {
 
 TEST(a_line_has_its_node_its_first_time_and_its_count) {
     start_and_be_ready();
-    give("kill A");
+    submit("kill A");
     logs(B, MATCH_OBSTACLE, "stuck");
     logs(C, MATCH_OBSTACLE, "stuck");
     logs(B, MATCH_OBSTACLE, "stuck");
@@ -126,14 +127,14 @@ TEST(a_line_has_its_node_its_first_time_and_its_count) {
 
     assert_string_equal(quoted(), "B 3.0 s: stuck (2 times; also on C)\n");
     assert_string_equal(quoted_with(EXIT_INCONCLUSIVE), "B 3.0 s: stuck (2 times; also on C)\n");
-    assert_string_equal(quoted_with(EXIT_HOLDS), "");
+    assert_string_equal(quoted_with(EXIT_PASS), "");
 }
 
 TEST(the_three_most_relevant_problems_are_shown_in_time_order) {
     start();
     logs(B, MATCH_SYMPTOM, "usual");
     put(EVENT_READY, NODE_NONE);
-    give("pause A");
+    submit("pause A");
     logs(B, MATCH_SYMPTOM, "usual");
     logs(B, MATCH_SYMPTOM, "new");
     logs(B, MATCH_OBSTACLE, "stuck here");
@@ -146,9 +147,9 @@ TEST(the_three_most_relevant_problems_are_shown_in_time_order) {
 
 TEST(a_flood_of_other_lines_does_not_displace_an_obstacle) {
     start_and_be_ready();
-    give("pause A");
+    submit("pause A");
     logs(B, MATCH_OBSTACLE, "stuck");
-    for (int i = 0; i < 3 * QUOTES_KEPT_MAX; i++) {
+    for (int i = 0; i < 3 * QUOTES_STORED_MAX; i++) {
         logs(B, MATCH_SYMPTOM, text_temp("noise%d", i));
         logs(B, MATCH_OBSTACLE, text_temp("refused %d", i));
     }
@@ -164,7 +165,7 @@ TEST(a_line_of_a_baseline_that_passed_is_skipped) {
     start_and_be_ready();
     logs(A, MATCH_OBSTACLE, "always");
     check(true);
-    give("pause A");
+    submit("pause A");
     logs(B, MATCH_OBSTACLE, "always");
     check(false);
     assert_string_equal(quoted(), "");
@@ -181,9 +182,9 @@ TEST(a_baseline_or_a_start_up_that_fails_shows_its_own_lines) {
     assert_string_equal(quoted(), "A 1.0 s: misses B\n");
 }
 
-TEST(only_a_peer_that_we_have_not_harmed_is_reported_as_unreachable) {
+TEST(only_a_peer_without_an_injected_fault_is_reported_as_unreachable) {
     start_and_be_ready();
-    give("kill A");
+    submit("kill A");
     misses(B, A);
     misses(B, NODE_NONE);
     check(false);
@@ -194,7 +195,7 @@ TEST(only_a_peer_that_we_have_not_harmed_is_reported_as_unreachable) {
     assert_string_equal(quoted(), "B 6.0 s: misses C\n");
 
     start_and_be_ready();
-    give("isolate B");
+    submit("isolate B");
     misses(B, C);
     check(false);
     assert_string_equal(quoted(), "");
@@ -202,14 +203,14 @@ TEST(only_a_peer_that_we_have_not_harmed_is_reported_as_unreachable) {
 
 TEST(phases_that_passed_are_left_out_before_and_after_a_failure) {
     start_and_be_ready();
-    give("pause A");
+    submit("pause A");
     logs(B, MATCH_OBSTACLE, "before");
     check(true);
-    give("pause B");
+    submit("pause B");
     logs(C, MATCH_SYMPTOM, "during");
-    give("pause C");
+    submit("pause C");
     check(false);
-    give("resume all");
+    submit("resume all");
     logs(C, MATCH_SYMPTOM, "during");
     logs(C, MATCH_OBSTACLE, "after");
     check(true);
@@ -221,11 +222,11 @@ TEST(phases_that_passed_are_left_out_before_and_after_a_failure) {
 
 TEST(an_undecided_phase_is_the_one_that_is_quoted) {
     start_and_be_ready();
-    give("pause A");
+    submit("pause A");
     check(true);
     logs(B, MATCH_SYMPTOM, "during");
     note(NOTE_UNDECIDED);
-    give("resume A");
+    submit("resume A");
     logs(B, MATCH_OBSTACLE, "after");
     check(true);
     note(NOTE_GAVE_UP);
@@ -247,11 +248,11 @@ TEST(a_line_that_must_repeat_is_shown_only_then) {
 
 TEST(an_exit_is_always_shown_and_takes_the_place_of_a_line) {
     start_and_be_ready();
-    give("pause A");
+    submit("pause A");
     for (int i = 0; i < QUOTES_SHOWN_MAX; i++)
         logs(B, MATCH_OBSTACLE, text_temp("stuck%d", i));
     check(false);
-    give("resume A");
+    submit("resume A");
     exits(A, "no rule knows this");
     exits(C, "");
 
@@ -262,14 +263,14 @@ TEST(an_exit_is_always_shown_and_takes_the_place_of_a_line) {
 
 TEST(an_exit_gets_the_advice_for_its_error_and_is_not_quoted_twice) {
     struct event event = line_of(C, MATCH_CAUSE, "Wrong RDB checksum. Aborting now.");
-    text_copy(event.own_name, sizeof event.own_name, "redis");
+    text_copy(event.custom_name, sizeof event.custom_name, "redis");
     text_copy(logged_line(&event)->problem, PROBLEM_NAME_BYTES, "corrupt-data");
     start_and_be_ready();
     fold(&event);
     exits(C, "7:M 03 Mar 2025 01:00:00.100 # Wrong RDB checksum. Aborting now.");
     check(false);
 
-    assert_true(text_starts(quoted(), "C 2.0 s: exited with status 2: "));
+    assert_true(text_starts_with(quoted(), "C 2.0 s: exited with status 2: "));
     assert_non_null(strstr(quoted(), "now.\n" QUOTE_ADVICE_INDENT));
     assert_non_null(strstr(quoted(), "redis-check-rdb"));
     assert_null(strstr(quoted(), "C 1.0 s"));

@@ -3,12 +3,12 @@
 
 #include "unit/test.h"
 
-static const char *refusal(struct system_setup *setup) {
+static const char *rejection(struct system_setup *setup) {
     static struct err_info info;
     return patterns_check(setup, &info) == ERR_USAGE ? info.text : "";
 }
 
-TEST(a_group_is_refused_unless_its_name_means_something_there) {
+TEST(a_group_is_rejected_unless_its_name_is_valid_for_the_option) {
     static struct system_setup all = { .begins = "(?<lock>.)(?P<job>.)(?<token>.)", .ends = "(x)" };
     static struct system_setup other = { .works = "(?<tick>.)" };
     static struct system_setup only_end = { .begins = "x", .ends = "(?<job>.)" };
@@ -18,14 +18,15 @@ TEST(a_group_is_refused_unless_its_name_means_something_there) {
                                           .ends = "(?<job>x)|(?<job>y)",
                                           .has_app = true };
 
-    EXPECT_TEXT(refusal(&all), "");
+    EXPECT_TEXT(rejection(&all), "");
     assert_true(all.groups.has_lock && all.groups.has_job && all.groups.has_token);
-    EXPECT_TEXT(refusal(&other),
+    EXPECT_TEXT(rejection(&other),
                 "--works has a group `tick`[...]`lock`[...]`job`[...]`token`[...]");
-    EXPECT_TEXT(refusal(&only_end), "--ends has the group `job`, so --begins needs it[...]");
-    EXPECT_TEXT(refusal(&app), "--works has a group `lock`, but with --app [...]");
-    EXPECT_TEXT(refusal(&unpaired), "with --app, --begins and --ends both need a group `job`[...]");
-    EXPECT_TEXT(refusal(&paired), "");
+    EXPECT_TEXT(rejection(&only_end), "--ends has the group `job`, so --begins needs it[...]");
+    EXPECT_TEXT(rejection(&app), "--works has a group `lock`, but with --app [...]");
+    EXPECT_TEXT(rejection(&unpaired),
+                "with --app, --begins and --ends both need a group `job`[...]");
+    EXPECT_TEXT(rejection(&paired), "");
 }
 
 TEST(long_values_that_differ_only_at_their_end_stay_different) {

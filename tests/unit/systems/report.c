@@ -20,9 +20,9 @@
 #include "core/trace/header.h"
 
 /* Returns the height of the bar for a second in which three nodes report 50 writes. */
-static int drawn_writes(bool has_outside_client) {
+static int drawn_writes(bool has_external_client) {
     struct trace_header header = { .subject = &subject_system, .elect.nodes = 3 };
-    system_setup(&header)->has_outside_client = has_outside_client;
+    system_setup(&header)->has_external_client = has_external_client;
     struct run_record *record = run_record_new(&header);
     assert_non_null(record);
 
@@ -31,7 +31,7 @@ static int drawn_writes(bool has_outside_client) {
     event.span_from_us = 50 * US_PER_MS;
     event.span_until_us = 950 * US_PER_MS;
     system_event(&event)->write_count = 50;
-    run_record_event(record, &event);
+    run_record_on_event(record, &event);
 
     const struct plot plot = { .window = { &record->timeline, 0, US_PER_S } };
     const int writes = (int)plot_rate(&plot, US_PER_S, 0).acknowledged;
@@ -39,7 +39,7 @@ static int drawn_writes(bool has_outside_client) {
     return writes;
 }
 
-TEST(a_bar_has_room_for_the_writes_of_the_outside_client) {
+TEST(a_bar_has_space_for_the_writes_of_the_external_client) {
     assert_int_equal(drawn_writes(false), 30);
     assert_int_equal(drawn_writes(true), 40);
 }
@@ -50,7 +50,7 @@ static void put_app(struct run_record *record, enum system_event_kind kind, int6
     system_event_make(&event, t_us, kind, NODE_NONE);
     system_event(&event)->printed_us = t_us;
     system_event(&event)->app_count = count;
-    run_record_event(record, &event);
+    run_record_on_event(record, &event);
 }
 
 /* Records 20 s in which the application succeeds `count` times every gap_ms, and then 20 s in which
@@ -66,7 +66,7 @@ static struct run_record *record_app(int gap_ms, uint32_t count) {
         if (t_us == 20 * US_PER_S) {
             struct event ready;
             make_event(&ready, t_us, EVENT_READY, NODE_NONE);
-            run_record_event(record, &ready);
+            run_record_on_event(record, &ready);
             put_app(record, SYSTEM_EVENT_APP_STATUS, t_us, 0);
         }
 
@@ -121,7 +121,7 @@ TEST(the_scenario_that_repeats_a_run_explains_its_failover_and_has_no_ring) {
     assert_non_null(record);
 
     struct document document = { 0 };
-    repeat_add_recorded(&document, record);
+    reproduce_add_recorded(&document, record);
     const char *code = document.first->next->text;
     assert_non_null(strstr(code, "\nfailover 1s # This is the time allowed for one"));
     assert_null(strstr(code, "\nfailover 1s\n"));

@@ -9,8 +9,8 @@
 static struct state_failure after(int times, const char *how) {
     struct state_failure failure = { .count = 0 };
     for (int i = 0; i < times; i++) {
-        assert_true(state_failure_take_line(&failure, text_temp("state-fails %s", how)));
-        assert_false(state_failure_take_line(&failure, "state unknown"));
+        assert_true(state_failure_handle_line(&failure, text_temp("state-fails %s", how)));
+        assert_false(state_failure_handle_line(&failure, "state unknown"));
     }
 
     return failure;
@@ -21,7 +21,7 @@ static bool is_crash(int times, const char *how) {
     return state_failure_is_crash(&failure);
 }
 
-TEST(only_a_lasting_error_that_is_not_about_the_server_is_a_crash) {
+TEST(only_a_persistent_error_that_is_not_about_the_server_is_a_crash) {
     assert_true(is_crash(20, "exits with 1: NameError: name 'runs' is not defined"));
     assert_true(is_crash(20, "exits with 127: sh: 1: connect-and-ask: not found"));
     assert_false(is_crash(3, "exits with 1: NameError: name 'runs' is not defined"));
@@ -32,7 +32,7 @@ TEST(only_a_lasting_error_that_is_not_about_the_server_is_a_crash) {
 
 TEST(a_state_ends_the_failures) {
     struct state_failure failure = after(20, "exits with 1: KeyError: 'role'");
-    assert_true(state_failure_repeats(&failure));
-    assert_false(state_failure_take_line(&failure, "state follower"));
-    assert_false(state_failure_repeats(&failure));
+    assert_true(state_failure_is_repeated(&failure));
+    assert_false(state_failure_handle_line(&failure, "state follower"));
+    assert_false(state_failure_is_repeated(&failure));
 }

@@ -11,7 +11,7 @@
 enum { TO_SERVER, TO_CLIENT, HEADERS_BYTES = 54 };
 enum { FIN = 1, SYN = 2, RST = 4, ACK = 16 };
 
-static struct traffic_namer traffic;
+static struct traffic_sampler traffic;
 static struct packet_summary packet;
 static int64_t now_us;
 static uint32_t sequence[2];
@@ -32,22 +32,23 @@ static void put(uint8_t *at, size_t bytes, size_t number) {
 
 static bool frame_after(int ms, uint8_t from, const uint8_t *frame, size_t length) {
     now_us += ms * US_PER_MS;
-    return traffic_packet(&traffic, now_us, from, !from, frame, length, &packet);
+    return traffic_sample_packet(&traffic, now_us, from, !from, frame, length, &packet);
 }
 
-static bool segment_after(int ms, uint8_t way, uint8_t flags, const char *data, size_t length) {
+static bool segment_after(int ms, uint8_t direction, uint8_t flags, const char *data,
+                          size_t length) {
     uint8_t frame[2000] = { [12] = 8, [14] = 0x45, [23] = 6, [46] = 0x50, [47] = flags };
     put(frame + 16, 2, 40 + length);
-    put(frame + 34, 2, way == TO_SERVER ? 40000 : 7000);
-    put(frame + 36, 2, way == TO_SERVER ? 7000 : 40000);
-    put(frame + 38, 4, sequence[way]);
+    put(frame + 34, 2, direction == TO_SERVER ? 40000 : 7000);
+    put(frame + 36, 2, direction == TO_SERVER ? 7000 : 40000);
+    put(frame + 38, 4, sequence[direction]);
     memcpy(frame + HEADERS_BYTES, data, length);
-    sequence[way] += (uint32_t)length;
-    return frame_after(ms, way, frame, HEADERS_BYTES + length);
+    sequence[direction] += (uint32_t)length;
+    return frame_after(ms, direction, frame, HEADERS_BYTES + length);
 }
 
-static bool tcp_after(int ms, uint8_t way, const char *data, size_t length) {
-    return segment_after(ms, way, ACK, data, length);
+static bool tcp_after(int ms, uint8_t direction, const char *data, size_t length) {
+    return segment_after(ms, direction, ACK, data, length);
 }
 
 #define DESCRIBED text_temp("%s (%s)", packet.name, packet.detail)
@@ -113,14 +114,14 @@ TEST(steady_traffic_is_sampled_and_every_packet_is_counted) {
         assert_false(tcp_after(0, TO_SERVER, BYTES("")));
         if (!tcp_after(100, TO_SERVER, PING))
             continue;
-        routine += packet.routine;
-        fresh += !packet.routine;
+        routine += packet.is_routine;
+        fresh += !packet.is_routine;
         packets += packet.packets;
         assert_int_equal(packets, 2 * i);
     }
     EXPECT_TEXT(text_temp("%u new, %u routine", fresh, routine), "1 new, 60 routine");
     assert_true(tcp_after(100000, TO_SERVER, PING));
-    assert_false(packet.routine);
+    assert_false(packet.is_routine);
 }
 
 TEST(packets_of_a_new_size_are_reported_up_to_a_rate) {
@@ -128,16 +129,16 @@ TEST(packets_of_a_new_size_are_reported_up_to_a_rate) {
     unsigned fresh = 0;
     begin(NULL);
     for (size_t bytes = 64; bytes < 128; bytes++)
-        fresh += tcp_after(1, TO_CLIENT, data, bytes) && !packet.routine;
+        fresh += tcp_after(1, TO_CLIENT, data, bytes) && !packet.is_routine;
     assert_int_equal(fresh, 1);
 
     fresh = 0;
     for (size_t bytes = 1; bytes <= 1024; bytes *= 2)
-        fresh += tcp_after(1, TO_SERVER, data, bytes) && !packet.routine;
+        fresh += tcp_after(1, TO_SERVER, data, bytes) && !packet.is_routine;
     assert_int_equal(fresh, 8);
 }
 
-TEST(malformed_ports_are_refused) {
+TEST(malformed_ports_are_rejected) {
     FOR_EACH (wrong, "80", "80=", "=http", "0=a", "65536=a", "80=a,81=b", "80=\033",
               "80=a-word-of-24-letters-xyz",
               "1=a 2=a 3=a 4=a 5=a 6=a 7=a 8=a 9=a 10=a 11=a 12=a 13=a 14=a 15=a 16=a 17=a")

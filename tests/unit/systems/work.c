@@ -31,9 +31,9 @@ static struct trace_header header;
 static struct event events[EVENTS_MAX];
 static int count;
 static struct monitor monitor;
-static struct story story;
+static struct incident incident;
 static struct summary_intervals intervals;
-static int64_t interval_us[SUMMARY_TIMES];
+static int64_t interval_us[SUMMARY_TIME_METRIC_COUNT];
 static char violations[1000];
 
 static struct event *add(enum event_kind kind, uint8_t node, int64_t t_us) {
@@ -50,9 +50,9 @@ static struct event *add(enum event_kind kind, uint8_t node, int64_t t_us) {
     return &events[at];
 }
 
-static struct event *add_own(enum system_event_kind kind, uint8_t node, int64_t t_us) {
-    struct event *event = add(EVENT_OWN, node, t_us);
-    event->own_info = &system_events[kind];
+static struct event *add_system_event(enum system_event_kind kind, uint8_t node, int64_t t_us) {
+    struct event *event = add(EVENT_CUSTOM, node, t_us);
+    event->custom_info = &system_events[kind];
     system_event(event)->printed_us = t_us;
     return event;
 }
@@ -79,12 +79,12 @@ static void begin_service(bool is_belief, int64_t overlap_us) {
 
 static void on_interval(struct summary_intervals *self, const struct summary_interval *interval) {
     (void)self;
-    interval_us[interval->number] += interval->until_us - interval->from_us;
+    interval_us[interval->metric] += interval->until_us - interval->from_us;
 }
 
 static void on_event(struct event_sink *sink, const struct event *event) {
     (void)sink;
-    story_event(&story, &monitor.state, event);
+    incident_on_event(&incident, &monitor.state, event);
     summary_intervals_advance(&intervals, &monitor.state, event->t_us);
     if (event->kind == EVENT_VIOLATION) {
         const size_t length = strlen(violations);
@@ -93,46 +93,47 @@ static void on_event(struct event_sink *sink, const struct event *event) {
     }
 }
 
-static void play(int64_t until_us) {
+static void replay_until(int64_t until_us) {
     static struct event_sink sink = { on_event };
     violations[0] = '\0';
     memset(interval_us, 0, sizeof interval_us);
     intervals = (struct summary_intervals){ .put = on_interval };
-    story_init(&story);
+    incident_init(&incident);
     monitor_init(&monitor, &header, &sink);
 
     for (int i = 0; i < count && events[i].t_us <= until_us; i++)
         monitor_event(&monitor, &events[i]);
-    (void)monitor_time(&monitor, until_us);
-    story_time(&story, &monitor.state, until_us);
+    (void)monitor_check_deadlines(&monitor, until_us);
+    incident_on_time(&incident, &monitor.state, until_us);
     summary_intervals_end(&intervals, &monitor.state, until_us);
 }
 
-static void ask(const char *question, int64_t t_us, struct text *out) {
+static void query(const char *query_name, int64_t t_us, struct text *out) {
     const struct work *work = &system_state(&monitor.state)->work;
-    play(t_us);
+    replay_until(t_us);
 
     const struct summary summary = summary_of(&monitor.state, t_us);
-    const struct work_overlap worst = work_cost(work, t_us).worst;
-    if (text_equal(question, "cost")) {
+    const struct work_overlap worst = work_metrics(work, t_us).worst;
+    if (text_equal(query_name, "cost")) {
         text_addf(out, "down %s%s, split %s%s", ms_of(summary.downtime_us).data,
-                  summary.goes_on[SUMMARY_DOWNTIME] ? "+" : "", ms_of(summary.split_brain_us).data,
-                  summary.goes_on[SUMMARY_SPLIT_BRAIN] ? "+" : "");
-    } else if (text_equal(question, "overlap") && worst.number > 0) {
+                  summary.is_ongoing[SUMMARY_DOWNTIME] ? "+" : "",
+                  ms_of(summary.split_brain_us).data,
+                  summary.is_ongoing[SUMMARY_SPLIT_BRAIN] ? "+" : "");
+    } else if (text_equal(query_name, "overlap") && worst.number > 0) {
         work_describe_overlap(work, &worst, out);
-    } else if (text_equal(question, "workers")) {
+    } else if (text_equal(query_name, "workers")) {
         text_add(out, letters(work_all_workers(work, t_us)).data);
-    } else if (text_equal(question, "violations")) {
+    } else if (text_equal(query_name, "violations")) {
         text_add(out, violations);
-    } else if (text_equal(question, "late")) {
+    } else if (text_equal(query_name, "late")) {
         tokens_describe_late(&system_state(&monitor.state)->tokens, work, out);
-    } else if (text_equal(question, "measure")) {
-        work_describe_measure(work, out);
+    } else if (text_equal(query_name, "measure")) {
+        work_describe_method(work, out);
     }
 
-    for (int i = 0; i < story.count && text_equal(question, "story"); i++) {
-        text_addf(out, "%s%s ", i > 0 ? "; " : "", ms_of(story.step[i].t_us).data);
-        story_step_describe(&story.step[i], STORY_WHOLE, out);
+    for (int i = 0; i < incident.count && text_equal(query_name, "story"); i++) {
+        text_addf(out, "%s%s ", i > 0 ? "; " : "", ms_of(incident.steps[i].t_us).data);
+        incident_step_describe(&incident.steps[i], INCIDENT_FULL, out);
     }
 }
 
@@ -143,10 +144,10 @@ static void add_work(uint8_t node, enum work_kind kind, const char *times, const
     const long until = *rest == '.' ? strtol(rest + 2, &rest, 10) : from;
     const long every = *rest == '/' ? strtol(rest + 1, NULL, 10) : 1;
     for (long ms = from; ms <= until; ms += every) {
-        struct event *event = add_own(SYSTEM_EVENT_WORK, node, MS(ms));
+        struct event *event = add_system_event(SYSTEM_EVENT_WORK, node, MS(ms));
         system_event(event)->work_kind = (uint8_t)kind;
-        text_copy(event->own_name, sizeof event->own_name, lock);
-        text_copy(event->own_text, sizeof event->own_text, kind == WORK_ENDS ? "lost" : "x");
+        text_copy(event->custom_name, sizeof event->custom_name, lock);
+        text_copy(event->custom_text, sizeof event->custom_text, kind == WORK_ENDS ? "lost" : "x");
         text_copy(work_line(event)->token, EVENT_WORD_BYTES, token);
     }
 }
@@ -156,21 +157,21 @@ static void service(const char *text, struct text *out) {
     static const struct {
         const char *verb;
         enum event_kind kind;
-        enum system_event_kind own;
-    } lives[] = { { "exits", EVENT_OWN, SYSTEM_EVENT_EXIT },
-                  { "pauses", .kind = EVENT_PAUSE },
-                  { "resumes", .kind = EVENT_RESUME },
-                  { "stops", .kind = EVENT_STOP },
-                  { "starts", .kind = EVENT_START },
-                  { "waits", EVENT_OWN, SYSTEM_EVENT_UNANSWERED },
-                  { "answered", EVENT_OWN, SYSTEM_EVENT_UNANSWERED } };
+        enum system_event_kind system_kind;
+    } incarnations[] = { { "exits", EVENT_CUSTOM, SYSTEM_EVENT_EXIT },
+                         { "pauses", .kind = EVENT_PAUSE },
+                         { "resumes", .kind = EVENT_RESUME },
+                         { "stops", .kind = EVENT_STOP },
+                         { "starts", .kind = EVENT_START },
+                         { "waits", EVENT_CUSTOM, SYSTEM_EVENT_STORE_WAIT },
+                         { "answered", EVENT_CUSTOM, SYSTEM_EVENT_STORE_WAIT } };
     static int64_t waits_us;
     char buffer[200], *line = buffer;
     text_copy(buffer, sizeof buffer, text);
 
     const char *first = next_word(&line);
     if (strlen(first) > 1) {
-        ask(first, next_time(&line), out);
+        query(first, next_time(&line), out);
         return;
     }
 
@@ -197,19 +198,20 @@ static void service(const char *text, struct text *out) {
     }
 
     size_t row = 0;
-    while (!text_equal(verb, lives[row].verb))
-        assert_true(++row < COUNT_OF(lives));
+    while (!text_equal(verb, incarnations[row].verb))
+        assert_true(++row < COUNT_OF(incarnations));
 
     const int64_t t_us = next_time(&line);
-    struct event *event = lives[row].kind == EVENT_OWN
-                              ? add_own(lives[row].own, node_of(first), t_us)
-                              : add(lives[row].kind, node_of(first), t_us);
+    struct event *event =
+        incarnations[row].kind == EVENT_CUSTOM
+            ? add_system_event(incarnations[row].system_kind, node_of(first), t_us)
+            : add(incarnations[row].kind, node_of(first), t_us);
     event->revived = event->kind == EVENT_START;
     system_event(event)->exit_status = system_event_kind(event) == SYSTEM_EVENT_EXIT;
-    event->ended = text_equal(verb, "answered");
+    event->has_exited = text_equal(verb, "answered");
     if (text_equal(verb, "waits"))
         waits_us = event->t_us;
-    if (system_event_kind(event) == SYSTEM_EVENT_UNANSWERED)
+    if (system_event_kind(event) == SYSTEM_EVENT_STORE_WAIT)
         event->span_from_us = waits_us;
 }
 
@@ -217,29 +219,30 @@ static void service(const char *text, struct text *out) {
 
 TEST(a_holder_that_is_blocked_does_not_work_and_the_gap_is_downtime) {
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100\n"
-                   "A waits 5200\n"
-                   "B works 10000..40000/100\n"
-                   "A answered 33200\n"
-                   "A exits 33300\n"
-                   "cost 5700       => down 0, split 0\n"
-                   "cost 7000       => down 2000+, split 0\n"
-                   "workers 7000    => -\n"
-                   "cost 40000      => down 5000, split 0\n"
-                   "violations 40000\n"
-                   "story 40000     => 5200 A waits for an answer from the store, for 28.0 s; 5200 "
-                   "nobody works; 10000 B begins to work; 33300 the service on A exits with status "
-                   "1, and is started again\n");
+    SCRIPT(service,
+           "A works 0..5000/100\n"
+           "A waits 5200\n"
+           "B works 10000..40000/100\n"
+           "A answered 33200\n"
+           "A exits 33300\n"
+           "cost 5700       => down 0, split 0\n"
+           "cost 7000       => down 2000+, split 0\n"
+           "workers 7000    => -\n"
+           "cost 40000      => down 5000, split 0\n"
+           "violations 40000\n"
+           "story 40000     => 5200 A waits for an answer from the store, for 28.0 s; 5200 "
+           "nobody works; 10000 B begins to work; 33300 the service on A exits with status "
+           "1, and is started again\n");
 }
 
 TEST(a_handover_is_no_overlap_however_quick_it_is) {
     begin_service(false, OVERLAP_ANY_US);
-    STORY(service, "A works 0..5000/100\n"
-                   "B works 5001..9000/100\n"
-                   "workers 5200 => AB\n"
-                   "cost 5200    => down 0, split 0\n"
-                   "cost 9000    => down 0, split 0\n"
-                   "violations 9000\n");
+    SCRIPT(service, "A works 0..5000/100\n"
+                    "B works 5001..9000/100\n"
+                    "workers 5200 => AB\n"
+                    "cost 5200    => down 0, split 0\n"
+                    "cost 9000    => down 0, split 0\n"
+                    "violations 9000\n");
 }
 
 TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the_limit) {
@@ -249,18 +252,18 @@ TEST(work_of_the_old_holder_after_the_new_one_is_shown_and_fails_only_beyond_the
         "cost 9000    => down 0, split 750\n"
         "overlap 9000 => A went on working for 750 ms after B had begun to work\n";
     begin_service(false, 0);
-    STORY(service, lines);
-    STORY(service,
-          "violations 9000\n"
-          "A works 5900..6100/100\n"
-          "violations 9000 => 6050 single leader: A and B work at once for more than 1.00 s\n");
+    SCRIPT(service, lines);
+    SCRIPT(service,
+           "violations 9000\n"
+           "A works 5900..6100/100\n"
+           "violations 9000 => 6050 single leader: A and B work at once for more than 1.00 s\n");
 
     begin_service(false, OVERLAP_ANY_US);
-    STORY(service, lines);
-    STORY(service, "violations 9000 => 5050 single leader: A and B work at once\n");
+    SCRIPT(service, lines);
+    SCRIPT(service, "violations 9000 => 5050 single leader: A and B work at once\n");
 }
 
-TEST(the_batch_that_a_pause_has_made_late_is_told_as_that) {
+TEST(a_batch_delayed_by_a_pause_is_reported_as_such) {
     static const char lines[] =
         "A works 0..5000/100\n"
         "A pauses 5050\n"
@@ -271,35 +274,35 @@ TEST(the_batch_that_a_pause_has_made_late_is_told_as_that) {
         "story 25000 => [...]20000 A resumes; 20050 A finished the batch that "
         "was under way when it was paused, after B had begun to work\n";
     begin_service(false, OVERLAP_ANY_US);
-    STORY(service, lines);
-    STORY(service, "violations 25000 => 20050 single leader: A and B work at once\n");
+    SCRIPT(service, lines);
+    SCRIPT(service, "violations 25000 => 20050 single leader: A and B work at once\n");
 
     begin_service(false, 0);
-    STORY(service, lines);
-    STORY(service,
-          "violations 25000\n"
-          "A works 20150..22050/100\n"
-          "overlap 25000 => A resumed and went on working for 2.0 s after B had begun to work\n");
+    SCRIPT(service, lines);
+    SCRIPT(service,
+           "violations 25000\n"
+           "A works 20150..22050/100\n"
+           "overlap 25000 => A resumed and went on working for 2.0 s after B had begun to work\n");
 }
 
 TEST(one_more_batch_after_a_long_block_is_no_long_split_brain) {
     begin_service(false, 0);
-    STORY(service, "A works 0..5350/50\n"
-                   "B works 5060..40000/100\n"
-                   "A works 33000..33100/100\n"
-                   "cost 40000 => down 0, split 390\n"
-                   "violations 40000\n");
+    SCRIPT(service, "A works 0..5350/50\n"
+                    "B works 5060..40000/100\n"
+                    "A works 33000..33100/100\n"
+                    "cost 40000 => down 0, split 390\n"
+                    "violations 40000\n");
 }
 
 TEST(an_old_holder_that_works_on_slowly_is_a_split_brain) {
     begin_service(false, 0);
-    STORY(service,
-          "A works 0..5000/100\n"
-          "A works 7050..21050/2000\n"
-          "B works 10000..22000/100\n"
-          "cost 22000       => down 5000, split 10000+\n"
-          "workers 22000    => AB\n"
-          "violations 22000 => 12050 single leader: A and B work at once for more than 1.00 s\n");
+    SCRIPT(service,
+           "A works 0..5000/100\n"
+           "A works 7050..21050/2000\n"
+           "B works 10000..22000/100\n"
+           "cost 22000       => down 5000, split 10000+\n"
+           "workers 22000    => AB\n"
+           "violations 22000 => 12050 single leader: A and B work at once for more than 1.00 s\n");
 }
 
 TEST(two_workers_are_a_split_brain_however_much_a_fault_slows_them_down) {
@@ -307,10 +310,10 @@ TEST(two_workers_are_a_split_brain_however_much_a_fault_slows_them_down) {
     for (size_t a = 0; a < COUNT_OF(periods_ms); a++) {
         for (size_t b = 0; b < COUNT_OF(periods_ms); b++) {
             begin_service(false, 0);
-            STORY(service, "A works 0..5000/100\nA faults 5010\n");
+            SCRIPT(service, "A works 0..5000/100\nA faults 5010\n");
             add_work(A, WORK_PIECE, text_temp("5150..20000/%d", periods_ms[a]), "", "");
             add_work(B, WORK_PIECE, text_temp("10000..20000/%d", periods_ms[b]), "", "");
-            STORY(service, "violations 20000 => [...]A and B work at once[...]\n");
+            SCRIPT(service, "violations 20000 => [...]A and B work at once[...]\n");
             assert_uint_in_range(summary_of(&monitor.state, MS(20000)).split_brain_us,
                                  MS(10000 - 2 * time_max(periods_ms[a], periods_ms[b])), MS(10000));
         }
@@ -328,299 +331,300 @@ TEST(slow_handovers_are_no_split_brain) {
               /* one late line */
               "A works 6000..9000/1000\nB works 10000..25000/1000\nA works 20500\n") {
         begin_service(false, 0);
-        STORY(service, "A works 0..5000/100\nA faults 5010\n");
-        STORY(service, lines);
-        STORY(service, "cost 25000 => [...]split 0\n");
+        SCRIPT(service, "A works 0..5000/100\nA faults 5010\n");
+        SCRIPT(service, lines);
+        SCRIPT(service, "cost 25000 => [...]split 0\n");
     }
 }
 
-TEST(copies_that_took_turns_before_the_fault_may_go_on_doing_so) {
+TEST(instances_that_took_turns_before_the_fault_may_continue_to_do_so) {
     begin_service(false, 0);
-    STORY(service, "A works 0..20000/3000\nB works 1000..20000/3000\nC works 2000..20000/3000\n"
-                   "A faults 5010\n"
-                   "cost 20000 => down 0, split 0\n");
+    SCRIPT(service, "A works 0..20000/3000\nB works 1000..20000/3000\nC works 2000..20000/3000\n"
+                    "A faults 5010\n"
+                    "cost 20000 => down 0, split 0\n");
 }
 
-TEST(of_three_workers_none_is_said_to_have_worked_all_the_time) {
+TEST(of_three_workers_none_is_reported_to_have_worked_all_the_time) {
     begin_service(false, 0);
-    STORY(service, "A works 0..8000/100\n"
-                   "B works 5030..12000/100\n"
-                   "C works 7060..11060/100\n"
-                   "overlap 12000 => two or more of A, B and C worked at once for 6.0 s\n");
+    SCRIPT(service, "A works 0..8000/100\n"
+                    "B works 5030..12000/100\n"
+                    "C works 7060..11060/100\n"
+                    "overlap 12000 => two or more of A, B and C worked at once for 6.0 s\n");
 }
 
 TEST(a_late_batch_and_a_later_takeover_are_not_joined) {
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100\n"
-                   "A pauses 5050\n"
-                   "B works 10000..35000/100\n"
-                   "A resumes 20000\n"
-                   "A works 20050\n"
-                   "B stops 35010\n"
-                   "A works 40000..45000/100\n"
-                   "cost 45000 => down 10000, split 0\n");
+    SCRIPT(service, "A works 0..5000/100\n"
+                    "A pauses 5050\n"
+                    "B works 10000..35000/100\n"
+                    "A resumes 20000\n"
+                    "A works 20050\n"
+                    "B stops 35010\n"
+                    "A works 40000..45000/100\n"
+                    "cost 45000 => down 10000, split 0\n");
 }
 
-TEST(the_idle_time_follows_the_rhythm_before_the_run_is_ready) {
+TEST(the_idle_time_follows_the_work_rate_before_the_run_is_ready) {
     begin_service(false, 0);
-    STORY(service,
-          "A works 0..6000/1000\n"
-          "A works 8300\n"
-          "A works 10800..12800/1000\n"
-          "measure 13000 => Work was checked: a copy works while its lines are at most 2.4 "
-          "s apart (--set idle).\n"
-          "cost 13000    => down 2500, split 0\n");
+    SCRIPT(service,
+           "A works 0..6000/1000\n"
+           "A works 8300\n"
+           "A works 10800..12800/1000\n"
+           "measure 13000 => Work was checked: a copy works while its lines are at most 2.4 "
+           "s apart (--set idle).\n"
+           "cost 13000    => down 2500, split 0\n");
 
     system_setup(&header)->idle_us = MS(1500);
-    STORY(service, "cost 13000 => down 4800, split 0\n");
+    SCRIPT(service, "cost 13000 => down 4800, split 0\n");
 }
 
-TEST(a_rhythm_is_known_only_after_its_longest_silence_has_ended) {
+TEST(a_work_rate_is_known_only_after_its_longest_silence_has_ended) {
     begin_service(false, 0);
     count--; /* it is not ready */
-    STORY(service, "A works 0..50/10\nA works 5000..5050/10\nA works 10000..10050/10\n");
+    SCRIPT(service, "A works 0..50/10\nA works 5000..5050/10\nA works 10000..10050/10\n");
     FOR_EACH (ms, "50", "2500", "5050", "9000") {
-        play(MS(atol(ms)));
-        assert_false(work_rhythm_is_known(&system_state(&monitor.state)->work, MS(atol(ms))));
+        replay_until(MS(atol(ms)));
+        assert_false(work_cadence_is_known(&system_state(&monitor.state)->work, MS(atol(ms))));
     }
 
-    play(MS(10050));
-    assert_true(work_rhythm_is_known(&system_state(&monitor.state)->work, MS(10050)));
+    replay_until(MS(10050));
+    assert_true(work_cadence_is_known(&system_state(&monitor.state)->work, MS(10050)));
 }
 
 TEST(each_lock_is_measured_on_its_own) {
     begin_service(false, 0);
-    STORY(service,
-          "A works 0..20000/100 mail\n"
-          "B works 50..6050/100 bills\n"
-          "cost 6000  => down 0, split 0\n"
-          "story 9000 => 6050 nobody works under the lock `bills`\n"
-          "C works 10050..20000/100 bills\n"
-          "cost 12000 => down 4000, split 0\n"
-          "B works 15010..17010/100 bills\n"
-          "violations 20000 => 16010 single leader: B and C work at once under the lock `bills` "
-          "for more than 1.00 s\n"
-          "measure 20000 => [...] The numbers are the worst of the locks `mail` and `bills`.\n");
+    SCRIPT(service,
+           "A works 0..20000/100 mail\n"
+           "B works 50..6050/100 bills\n"
+           "cost 6000  => down 0, split 0\n"
+           "story 9000 => 6050 nobody works under the lock `bills`\n"
+           "C works 10050..20000/100 bills\n"
+           "cost 12000 => down 4000, split 0\n"
+           "B works 15010..17010/100 bills\n"
+           "violations 20000 => 16010 single leader: B and C work at once under the lock `bills` "
+           "for more than 1.00 s\n"
+           "measure 20000 => [...] The numbers are the worst of the locks `mail` and `bills`.\n");
 }
 
 TEST(an_outage_beyond_the_limit_is_dated_from_the_last_work) {
     begin_service(false, 0);
     header.max_downtime_us = MS(3000);
-    STORY(service, "A works 0..5000/100\n"
-                   "violations 7900\n"
-                   "violations 8100 => 8000 downtime limit: the cluster was down for more than "
-                   "3.00 s from 5.000 s on: no copy worked\n");
+    SCRIPT(service, "A works 0..5000/100\n"
+                    "violations 7900\n"
+                    "violations 8100 => 8000 downtime limit: the cluster was down for more than "
+                    "3.00 s from 5.000 s on: no copy worked\n");
 }
 
 /* ---- belief ---- */
 
 TEST(a_belief_lasts_from_its_beginning_to_its_end_even_in_silence) {
     begin_service(true, 0);
-    STORY(service,
-          "A begins 0\n"
-          "B begins 10000\n"
-          "cost 10500       => down 0, split 500+\n"
-          "violations 11100\n"
-          "violations 11200 => 11000 single leader: A and B work at once for more than 1.00 s\n"
-          "A ends 32500\n"
-          "story 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
-          "lock, after B had begun to work[...]\n"
-          "B exits 34000\n"
-          "cost 36000       => down 2000+, split 22500\n"
-          "measure 36000    => Belief was checked, not work: [...]\n");
+    SCRIPT(service,
+           "A begins 0\n"
+           "B begins 10000\n"
+           "cost 10500       => down 0, split 500+\n"
+           "violations 11100\n"
+           "violations 11200 => 11000 single leader: A and B work at once for more than 1.00 s\n"
+           "A ends 32500\n"
+           "story 33000 => [...]10000 split brain: A still believed for 22.5 s that it held the "
+           "lock, after B had begun to work[...]\n"
+           "B exits 34000\n"
+           "cost 36000       => down 2000+, split 22500\n"
+           "measure 36000    => Belief was checked, not work: [...]\n");
 }
 
 TEST(a_paused_believer_does_not_work_until_it_resumes) {
     begin_service(true, 0);
-    STORY(service, "A begins 0\n"
-                   "A pauses 5000\n"
-                   "B begins 10000\n"
-                   "A resumes 20000\n"
-                   "A ends 20300\n"
-                   "cost 25000    => down 5000, split 300\n"
-                   "overlap 25000 => A resumed and still believed for 300 ms that it held the "
-                   "lock, after B had begun to work\n");
+    SCRIPT(service, "A begins 0\n"
+                    "A pauses 5000\n"
+                    "B begins 10000\n"
+                    "A resumes 20000\n"
+                    "A ends 20300\n"
+                    "cost 25000    => down 5000, split 300\n"
+                    "overlap 25000 => A resumed and still believed for 300 ms that it held the "
+                    "lock, after B had begun to work\n");
 }
 
-TEST(copies_that_take_turns_have_neither_downtime_nor_a_story) {
+TEST(instances_that_take_turns_have_neither_downtime_nor_an_incident) {
     begin_service(true, OVERLAP_ANY_US);
-    STORY(service, "A begins 0..20000/2000\nA ends 200..20200/2000\n"
-                   "B begins 1000..19000/2000\nB ends 1200..19200/2000\n"
-                   "cost 20500 => down 0, split 0\n"
-                   "violations 20500\n"
-                   "story 20500 => 0 all start; [...] only B works\n");
+    SCRIPT(service, "A begins 0..20000/2000\nA ends 200..20200/2000\n"
+                    "B begins 1000..19000/2000\nB ends 1200..19200/2000\n"
+                    "cost 20500 => down 0, split 0\n"
+                    "violations 20500\n"
+                    "story 20500 => 0 all start; [...] only B works\n");
 }
 
 /* ---- sums ---- */
 
 TEST(overlaps_add_up_from_one_fault_to_the_next) {
     begin_service(true, 0);
-    STORY(service, "A begins 0\n"
-                   "B begins 2000..8000/2000\n"
-                   "B ends 2300..8300/2000\n"
-                   "A heals 5000\n"
-                   "violations 7900\n"
-                   "violations 30000 => 8100 single leader: A and B work at once, and with no "
-                   "fault between them the overlaps add up to more than 1.00 s\n"
-                   "A faults 5000\n"
-                   "violations 30000\n");
+    SCRIPT(service, "A begins 0\n"
+                    "B begins 2000..8000/2000\n"
+                    "B ends 2300..8300/2000\n"
+                    "A heals 5000\n"
+                    "violations 7900\n"
+                    "violations 30000 => 8100 single leader: A and B work at once, and with no "
+                    "fault between them the overlaps add up to more than 1.00 s\n"
+                    "A faults 5000\n"
+                    "violations 30000\n");
 
     begin_service(false, 0);
-    STORY(service, "A works 0..20000/100\n"
-                   "B works 5050..5650/100\n"
-                   "violations 30000\n"
-                   "C works 9050..9650/100\n"
-                   "violations 30000 => 9450 single leader: A and C work at once, and [...]\n");
+    SCRIPT(service, "A works 0..20000/100\n"
+                    "B works 5050..5650/100\n"
+                    "violations 30000\n"
+                    "C works 9050..9650/100\n"
+                    "violations 30000 => 9450 single leader: A and C work at once, and [...]\n");
 }
 
-TEST(faults_do_not_divide_an_overlap_that_goes_on) {
+TEST(faults_do_not_divide_an_overlap_that_continues) {
     begin_service(true, 0);
-    STORY(service,
-          "A begins 0\n"
-          "B begins 5000\n"
-          "A faults 5600\n"
-          "A faults 6200\n"
-          "violations 30000 => 6000 single leader: A and B work at once for more than 1.00 s\n");
+    SCRIPT(service,
+           "A begins 0\n"
+           "B begins 5000\n"
+           "A faults 5600\n"
+           "A faults 6200\n"
+           "violations 30000 => 6000 single leader: A and B work at once for more than 1.00 s\n");
 }
 
 /* ---- tokens ---- */
 
 TEST(a_holder_may_repeat_or_raise_its_token_and_each_lock_has_its_own) {
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "A works 5100 =6\n"
-                   "A exits 5200\n"
-                   "A works 7000 =6\n"
-                   "B works 9000 =18446744073709551615\n"
-                   "C works 9500 =0 mail\n"
-                   "violations 30000\n"
-                   "late 30000\n");
+    SCRIPT(service, "A works 0..5000/100 =5\n"
+                    "A works 5100 =6\n"
+                    "A exits 5200\n"
+                    "A works 7000 =6\n"
+                    "B works 9000 =18446744073709551615\n"
+                    "C works 9500 =0 mail\n"
+                    "violations 30000\n"
+                    "late 30000\n");
 }
 
 TEST(a_token_that_falls_or_is_given_twice_fails_once) {
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "B works 8000..12000/100 =5\n"
-                   "violations 30000 => 8000 rising tokens: B took over with token 5 after A had "
-                   "used token 5\n");
+    SCRIPT(service, "A works 0..5000/100 =5\n"
+                    "B works 8000..12000/100 =5\n"
+                    "violations 30000 => 8000 rising tokens: B took over with token 5 after A had "
+                    "used token 5\n");
 
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "B works 8000 =1\n"
-                   "B works 8100 =2\n"
-                   "violations 30000 => 8000 rising tokens: B took over with token 1 after A had "
-                   "used token 5\n"
-                   "story 8200 => [...]8000 B has got token 1 after A had used token 5\n"
-                   "late 30000\n");
+    SCRIPT(service, "A works 0..5000/100 =5\n"
+                    "B works 8000 =1\n"
+                    "B works 8100 =2\n"
+                    "violations 30000 => 8000 rising tokens: B took over with token 1 after A had "
+                    "used token 5\n"
+                    "story 8200 => [...]8000 B has got token 1 after A had used token 5\n"
+                    "late 30000\n");
 
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "A works 5100 =1\n"
-                   "violations 30000 => 5100 rising tokens: A began anew with token 1 after it had "
-                   "used token 5\n");
+    SCRIPT(service,
+           "A works 0..5000/100 =5\n"
+           "A works 5100 =1\n"
+           "violations 30000 => 5100 rising tokens: A began anew with token 1 after it had "
+           "used token 5\n");
 
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "B works 6000 =9\n"
-                   "A exits 7000\n"
-                   "A works 9000 =7\n"
-                   "violations 30000 => 9000 rising tokens: A took over with token 7 after B had "
-                   "used token 9\n");
+    SCRIPT(service, "A works 0..5000/100 =5\n"
+                    "B works 6000 =9\n"
+                    "A exits 7000\n"
+                    "A works 9000 =7\n"
+                    "violations 30000 => 9000 rising tokens: A took over with token 7 after B had "
+                    "used token 9\n");
 }
 
 TEST(a_holder_that_gets_its_own_token_again_from_an_empty_store_fails) {
     FOR_EACH (loss, "A exits 5200\n", "A ends 5200\n") {
         begin_service(false, 0);
-        STORY(service, "A works 0..5000/100 =1\n"
-                       "D stops 5100\nD wipes 5300\nD starts 6000\n"
-                       "A works 8000 =1\n"
-                       "violations 9000\n");
-        STORY(service, loss);
-        STORY(service, "violations 9000 => 8000 rising tokens: A began anew with token 1 after it "
-                       "had used token 1\n");
+        SCRIPT(service, "A works 0..5000/100 =1\n"
+                        "D stops 5100\nD wipes 5300\nD starts 6000\n"
+                        "A works 8000 =1\n"
+                        "violations 9000\n");
+        SCRIPT(service, loss);
+        SCRIPT(service, "violations 9000 => 8000 rising tokens: A began anew with token 1 after it "
+                        "had used token 1\n");
     }
 }
 
-TEST(late_work_is_no_new_holder_and_excuses_no_overlap) {
+TEST(late_work_is_no_new_holder_and_exempts_no_overlap) {
     begin_service(false, 0);
-    STORY(service,
-          "A works 0..5000/100 =5\n"
-          "A pauses 5050\n"
-          "B works 8000..20000/100 =6\n"
-          "A resumes 10000\n"
-          "A works 10050 =5\n"
-          "violations 30000\n"
-          "late 30000 => A worked with token 5 after B had used token 6: the resource must refuse "
-          "that work\n"
-          "story 11000 => [...]10050 the resource must refuse A's work with token 5 after B had "
-          "used token 6[...]\n"
-          "A works 10150..29000/100 =5\n"
-          "violations 30000 => 11050 single leader: A and B work at once for more than 1.00 s\n");
+    SCRIPT(service,
+           "A works 0..5000/100 =5\n"
+           "A pauses 5050\n"
+           "B works 8000..20000/100 =6\n"
+           "A resumes 10000\n"
+           "A works 10050 =5\n"
+           "violations 30000\n"
+           "late 30000 => A worked with token 5 after B had used token 6: the resource must refuse "
+           "that work\n"
+           "story 11000 => [...]10050 the resource must refuse A's work with token 5 after B had "
+           "used token 6[...]\n"
+           "A works 10150..29000/100 =5\n"
+           "violations 30000 => 11050 single leader: A and B work at once for more than 1.00 s\n");
 
     begin_service(true, 0);
-    STORY(service, "A begins 0 =1\n"
-                   "A pauses 5000\n"
-                   "B begins 8000 =2\n"
-                   "late 9000\n"
-                   "A resumes 10000\n"
-                   "A ends 10200\n"
-                   "violations 30000\n"
-                   "late 30000 => A worked with token 1 [...]\n");
+    SCRIPT(service, "A begins 0 =1\n"
+                    "A pauses 5000\n"
+                    "B begins 8000 =2\n"
+                    "late 9000\n"
+                    "A resumes 10000\n"
+                    "A ends 10200\n"
+                    "violations 30000\n"
+                    "late 30000 => A worked with token 1 [...]\n");
 }
 
-TEST(a_holder_that_was_held_up_before_its_first_line_is_only_late) {
+TEST(a_holder_that_was_delayed_before_its_first_line_is_only_late) {
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "C works 9000..12000/100 =7\n"
-                   "B works 11050 =6\n"
-                   "violations 30000\n"
-                   "late 30000 => B worked with token 6 after C had used token 7[...]\n");
+    SCRIPT(service, "A works 0..5000/100 =5\n"
+                    "C works 9000..12000/100 =7\n"
+                    "B works 11050 =6\n"
+                    "violations 30000\n"
+                    "late 30000 => B worked with token 6 after C had used token 7[...]\n");
 
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "B pauses 6000\n"
-                   "C works 9000..12000/100 =7\n"
-                   "B resumes 13000\n"
-                   "B works 13050..19000/100 =6\n"
-                   "violations 30000\n");
+    SCRIPT(service, "A works 0..5000/100 =5\n"
+                    "B pauses 6000\n"
+                    "C works 9000..12000/100 =7\n"
+                    "B resumes 13000\n"
+                    "B works 13050..19000/100 =6\n"
+                    "violations 30000\n");
 }
 
-TEST(a_copy_that_takes_the_work_over_with_an_old_token_fails) {
+TEST(an_instance_that_takes_the_work_over_with_an_old_token_fails) {
     begin_service(false, 0);
-    STORY(service, "A works 0..5000/100 =5\n"
-                   "B works 6000..9000/100 =6\n"
-                   "A works 15000..19000/100 =5\n"
-                   "violations 30000 => 16700 rising tokens: A took over with token 5 after B had "
-                   "used token 6\n");
+    SCRIPT(service, "A works 0..5000/100 =5\n"
+                    "B works 6000..9000/100 =6\n"
+                    "A works 15000..19000/100 =5\n"
+                    "violations 30000 => 16700 rising tokens: A took over with token 5 after B had "
+                    "used token 6\n");
 }
 
-TEST(copies_that_take_turns_need_a_new_token_for_each) {
+TEST(instances_that_take_turns_need_a_new_token_for_each) {
     begin_service(true, 0);
-    STORY(service, "A begins 0 =1\nA ends 300\nB begins 2000 =2\nB ends 2300\n"
-                   "A begins 4000 =1\nA ends 4300\nB begins 6000 =2\nB ends 6300\n"
-                   "violations 7000\n"
-                   "A begins 8000 =1\nA ends 8300\n"
-                   "violations 9000 => 8000 rising tokens: A took over with token 1 [...]\n"
-                   "A faults 3500\n"
-                   "violations 9000\n");
+    SCRIPT(service, "A begins 0 =1\nA ends 300\nB begins 2000 =2\nB ends 2300\n"
+                    "A begins 4000 =1\nA ends 4300\nB begins 6000 =2\nB ends 6300\n"
+                    "violations 7000\n"
+                    "A begins 8000 =1\nA ends 8300\n"
+                    "violations 9000 => 8000 rising tokens: A took over with token 1 [...]\n"
+                    "A faults 3500\n"
+                    "violations 9000\n");
 }
 
 static bool needs_fencing(void) {
     const struct work *work = &system_state(&monitor.state)->work;
-    play(MS(30000));
+    replay_until(MS(30000));
     return work_needs_fencing(work, &work->worst);
 }
 
 TEST(fencing_is_not_advised_if_there_is_a_token_or_different_jobs_may_have_met) {
     begin_service(true, 0);
-    STORY(service, "A begins 2000\nA pauses 5000\nB begins 8000\nA resumes 9000\nA ends 9200\n");
+    SCRIPT(service, "A begins 2000\nA pauses 5000\nB begins 8000\nA resumes 9000\nA ends 9200\n");
     assert_true(needs_fencing());
 
     system_setup(&header)->groups.has_token = true;
     assert_false(needs_fencing());
 
     system_setup(&header)->groups.has_token = false;
-    STORY(service, "B begins 0\nB ends 200\n");
+    SCRIPT(service, "B begins 0\nB ends 200\n");
     assert_false(needs_fencing());
 }
 
@@ -628,7 +632,7 @@ TEST(fencing_is_not_advised_if_there_is_a_token_or_different_jobs_may_have_met) 
 
 /* Copies work in random stretches, with a line every 100 ms and long breaks, so that the truth is
  * known for each millisecond. */
-TEST(the_numbers_are_those_of_the_stretches) {
+TEST(the_metrics_match_the_true_work_intervals) {
     enum { END_MS = 40000 };
     for (uint64_t seed = 1; seed <= 60; seed++) {
         static uint8_t working[END_MS];
@@ -646,7 +650,7 @@ TEST(the_numbers_are_those_of_the_stretches) {
                 add_work(node, WORK_PIECE, text_temp("%ld..%ld/100", from, until), "", "");
                 for (long ms = from; ms < until; ms++)
                     working[ms]++;
-                add_own(SYSTEM_EVENT_EXIT, node, MS(until + 1));
+                add_system_event(SYSTEM_EVENT_EXIT, node, MS(until + 1));
             }
         }
 
@@ -657,7 +661,7 @@ TEST(the_numbers_are_those_of_the_stretches) {
             gap_us = ms < END_MS && working[ms] == 0 ? gap_us + MS(1) : 0;
         }
 
-        play(MS(END_MS));
+        replay_until(MS(END_MS));
         const struct summary summary = summary_of(&monitor.state, MS(END_MS));
         /* Where a third copy takes the place of another, a part of one gap can be missed. */
         assert_uint_in_range(summary.split_brain_us,
@@ -681,7 +685,7 @@ static void begin_election(bool is_belief, const char *fault) {
         assert_true(command_parse(fault, 4, &add(EVENT_COMMAND, NODE_NONE, MS(4000))->command));
 }
 
-static void rivals_after(const char *fault, struct text *out) {
+static void competing_leaders_after(const char *fault, struct text *out) {
     begin_election(false, fault);
     service("B works 0..200/100", out);
     service("A works 1000..9000/100", out);
@@ -690,8 +694,8 @@ static void rivals_after(const char *fault, struct text *out) {
 }
 
 TEST(the_node_without_a_majority_is_blamed) {
-    STORY(
-        rivals_after,
+    SCRIPT(
+        competing_leaders_after,
         "isolate B => B began to work without a majority, and did so beside A for 3.0 s\n"
         "isolate A => A went on working without a majority, and did so beside B for 3.0 s\n"
         "cut A B => A and B each reached a majority but not each other, and both worked for 3.0 s\n"
@@ -700,36 +704,36 @@ TEST(the_node_without_a_majority_is_blamed) {
 
 TEST(the_first_election_is_no_split_brain_and_its_silence_no_usual_gap) {
     begin_election(false, NULL);
-    STORY(service, "A works 0..1200/100\n"
-                   "B works 50..1150/100\n"
-                   "A works 2400..5000/100\n"
-                   "A works 6000..7000/100\n"
-                   "cost 7000 => down 1000, split 0\n");
+    SCRIPT(service, "A works 0..1200/100\n"
+                    "B works 50..1150/100\n"
+                    "A works 2400..5000/100\n"
+                    "A works 6000..7000/100\n"
+                    "cost 7000 => down 1000, split 0\n");
     assert_string_equal(violations, "");
 }
 
-TEST(what_the_first_election_has_ended_is_in_no_later_sum) {
+TEST(an_overlap_that_the_first_election_ended_is_in_no_later_sum) {
     begin_election(false, NULL);
-    STORY(service, "A works 0..9000/100\n"
-                   "B works 50..950/100\n"
-                   "B works 1650..1750/100\n"
-                   "B works 5050..5550/100\n"
-                   "cost 9000 => down 0, split 500\n");
+    SCRIPT(service, "A works 0..9000/100\n"
+                    "B works 50..950/100\n"
+                    "B works 1650..1750/100\n"
+                    "B works 5050..5550/100\n"
+                    "cost 9000 => down 0, split 500\n");
     assert_string_equal(violations, "");
 }
 
 TEST(the_tokens_of_an_election_must_rise) {
     begin_election(false, NULL);
-    STORY(service, "A works 0..5000/100 =4\n"
-                   "B works 6000..7000/100 =4\n"
-                   "violations 7000 => 6000 rising tokens: B took over with token 4 after A had "
-                   "used token 4\n");
+    SCRIPT(service, "A works 0..5000/100 =4\n"
+                    "B works 6000..7000/100 =4\n"
+                    "violations 7000 => 6000 rising tokens: B took over with token 4 after A had "
+                    "used token 4\n");
 }
 
 TEST(a_split_brain_that_outlasts_the_start_fails) {
     begin_election(true, NULL);
-    STORY(service, "A begins 100\n"
-                   "B begins 200\n"
-                   "overlap 4000 => A and B worked at once from the start, before any fault\n");
+    SCRIPT(service, "A begins 100\n"
+                    "B begins 200\n"
+                    "overlap 4000 => A and B worked at once from the start, before any fault\n");
     assert_non_null(strstr(violations, "A and B work at once"));
 }

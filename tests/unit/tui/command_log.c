@@ -50,8 +50,8 @@ static const struct scenario *parsed(void) {
 /* Gives a command or lets time pass.  The output is the last line of the scenario. */
 static void act(const char *line, struct text *out) {
     int64_t us;
-    if (take_duration(&line, &us))
-        pass(us);
+    if (consume_duration(&line, &us))
+        advance(us);
     else
         type(text_temp(":%s\n", line));
     (void)parsed();
@@ -63,38 +63,38 @@ static void act(const char *line, struct text *out) {
 
 /* ---- the scenario ---- */
 
-TEST(it_ends_by_expecting_agreement_among_those_that_can_agree) {
+TEST(the_scenario_ends_by_expecting_agreement_among_the_nodes_that_can_agree) {
     open_ring("quorum majority");
-    STORY(act, "0                     => +0s expect agreement within [...]\n"
-               "kill A                => +0s expect agreement within [...]\n"
-               "partition A B | C D E => +0s expect agreement in C D E within [...]\n"
-               "pause C               => +0s expect no leader within [...]\n"
-               "heal                  => +0s expect agreement within [...]\n"
-               "resume C                => +0s expect agreement within [...]\n"
-               "kill B C              => +0s expect no leader within [...]\n");
+    SCRIPT(act, "0                     => +0s expect agreement within [...]\n"
+                "kill A                => +0s expect agreement within [...]\n"
+                "partition A B | C D E => +0s expect agreement in C D E within [...]\n"
+                "pause C               => +0s expect no leader within [...]\n"
+                "heal                  => +0s expect agreement within [...]\n"
+                "resume C                => +0s expect agreement within [...]\n"
+                "kill B C              => +0s expect no leader within [...]\n");
     open_ring("quorum active");
-    STORY(act, "kill A B C D          => +0s expect agreement within [...]\n"
-               "revive A B C          => +0s expect agreement within [...]\n"
-               "partition A | B | C   => +0s expect no leader within [...]\n");
+    SCRIPT(act, "kill A B C D          => +0s expect agreement within [...]\n"
+                "revive A B C          => +0s expect agreement within [...]\n"
+                "partition A | B | C   => +0s expect no leader within [...]\n");
 }
 
-TEST(what_is_not_guaranteed_is_only_a_comment) {
+TEST(an_outcome_that_is_not_guaranteed_is_only_a_comment) {
     open_ring("nodes 3\nquorum majority");
-    STORY(act, "loss 90   => # not guaranteed in this run: +0s expect agreement within [...]\n"
-               "loss 0    => +0s expect agreement within [...]\n"
-               "cut A > B => # hard to say: +0s expect agreement [...]\n");
+    SCRIPT(act, "loss 90   => # not guaranteed in this run: +0s expect agreement within [...]\n"
+                "loss 0    => +0s expect agreement within [...]\n"
+                "cut A > B => # hard to say: +0s expect agreement [...]\n");
     open_ring("nodes 2\nquorum none");
     type(":partition A | B\n");
     EXPECT_TEXT(written(), "[...]\n# not guaranteed in this run: +0s expect agreement in A [...]");
-    pass(3 * US_PER_S); /* now A leads, so no election is left that could go otherwise */
+    advance(3 * US_PER_S); /* now A leads, so no election is left that could go otherwise */
     EXPECT_TEXT(written(), "[...]\n+0s expect agreement in A within [...]");
 }
 
-TEST(what_followed_each_command_is_expected_again) {
+TEST(the_outcome_of_each_command_is_expected_again) {
     open_with_leader("quorum majority");
     FOR_EACH (step, "1s", "partition A B | C D E", "6s", "heal", "3s", "kill E", "5s", "kill B",
               "1s", "revive B")
-        STORY(act, text_temp("%s => [...]", step));
+        SCRIPT(act, text_temp("%s => [...]", step));
     EXPECT_TEXT(strstr(written(), "+0s"), "+0s expect leader A within 7s\n"
                                           "[...] partition A B | C D E\n"
                                           "+0s expect no leader within 7s\n"
@@ -105,7 +105,7 @@ TEST(what_followed_each_command_is_expected_again) {
                                           "+0s expect agreement within [...]");
     open_with_leader("quorum none");
     type(":partition A B | C D E\n");
-    pass(6 * US_PER_S);
+    advance(6 * US_PER_S);
     (void)parsed();
     EXPECT_TEXT(written(), "[...]\n# +0s expect violation single-leader within [...]");
     EXPECT_TEXT(written(), "[...]+0s expect write refused within [...]");
@@ -118,7 +118,7 @@ static int exit_of(const struct scenario *scenario, enum quorum_policy policy) {
     struct trace_header header;
     settings_init(&over);
     over.quorum = policy;
-    over.given = SETTING_BIT(QUORUM);
+    over.specified = SETTING_BIT(QUORUM);
     assert_true(setup_header(&over, scenario, NULL, &header, &(struct diagnostics){ 0 }));
     const struct session_options opening = { .header = &header, .scenario = scenario };
     assert_int_equal(session_open(&again, &opening), ERR_NONE);
@@ -136,14 +136,14 @@ static void act_at_random(struct rng *chance) {
         ":resume all\n",  ":pause B D\n"
     };
     for (uint32_t left = 1 + rng_below(chance, 4); left > 0; left--) {
-        pass(rng_below(chance, 2) == 0 ? rng_below(chance, 2000) * US_PER_MS : 5 * US_PER_S);
+        advance(rng_below(chance, 2) == 0 ? rng_below(chance, 2000) * US_PER_MS : 5 * US_PER_S);
         type(commands[rng_below(chance, COUNT_OF(commands))]);
         press(CODE_ESC); /* it may have been refused */
     }
-    pass(rng_below(chance, 6000) * US_PER_MS);
+    advance(rng_below(chance, 6000) * US_PER_MS);
 }
 
-TEST(what_is_saved_passes_when_it_is_played_unless_it_had_a_violation) {
+TEST(a_saved_scenario_passes_unless_the_run_had_a_violation) {
     static const char *const policies[] = { "quorum active\n", "quorum majority\n",
                                             "quorum none\n" };
     struct rng chance;
@@ -154,21 +154,23 @@ TEST(what_is_saved_passes_when_it_is_played_unless_it_had_a_violation) {
         act_at_random(&chance);
         const int code = exit_of(parsed(), policy);
         const bool has_damage = strstr(written(), "was violated") != NULL;
-        if (code != (has_damage ? EXIT_VIOLATED : EXIT_HOLDS))
+        if (code != (has_damage ? EXIT_VIOLATED : EXIT_PASS))
             fail_msg("wrong verdict:\n%s", written());
     }
 }
 
-TEST(what_is_saved_fails_under_a_quorum_rule_that_behaves_differently) {
+TEST(a_saved_scenario_fails_under_a_quorum_rule_that_behaves_differently) {
     open_with_leader("quorum majority\n");
     type(":partition A B | C D E\n");
-    pass(5 * US_PER_S);
-    assert_int_equal(exit_of(parsed(), QUORUM_MAJORITY), EXIT_HOLDS);
+    advance(5 * US_PER_S);
+    assert_int_equal(exit_of(parsed(), QUORUM_MAJORITY), EXIT_PASS);
     assert_int_equal(exit_of(parsed(), QUORUM_NONE), EXIT_VIOLATED);
 }
 
 static void decide(const char *line, struct text *out) {
-    struct event event = { .kind = EVENT_EXPECT, .t_us = 3 * US_PER_S, .met = take(&line, "met:") };
+    struct event event = { .kind = EVENT_EXPECT,
+                           .t_us = 3 * US_PER_S,
+                           .met = consume(&line, "met:") };
     text_copy(event.statement, sizeof event.statement, line);
     open_ring("nodes 3");
     command_log_event(d.command_log, &event, dashboard_present(&d));
@@ -181,19 +183,19 @@ static void decide(const char *line, struct text *out) {
 
 /* `stable` is about what comes after it, which may have been changed since. */
 TEST(an_expectation_from_the_prompt_is_saved_where_it_was_decided) {
-    STORY(decide, "met: expect leader B within 5s => 3s expect leader B within 5s\n"
-                  "expect leader B within 5s      => # not met: 3s expect leader B within 5s\n"
-                  "met: expect stable for 2s      => # met: 3s expect stable for 2s\n");
+    SCRIPT(decide, "met: expect leader B within 5s => 3s expect leader B within 5s\n"
+                   "expect leader B within 5s      => # not met: 3s expect leader B within 5s\n"
+                   "met: expect stable for 2s      => # met: 3s expect stable for 2s\n");
 }
 
-TEST(a_full_record_says_that_more_was_done) {
+TEST(a_full_log_notes_that_commands_are_missing) {
     open_ring("nodes 3\n");
     const struct event event = { .kind = EVENT_COMMAND,
                                  .command = command_for(COMMAND_HEAL, SET_EMPTY) };
-    for (int i = 0; i < RECORDED_MAX + 1; i++)
+    for (int i = 0; i < COMMAND_LOG_ROWS_MAX + 1; i++)
         command_log_event(d.command_log, &event, dashboard_present(&d));
     EXPECT_TEXT(written(), "[...]\n# more was done[...]");
-    assert_int_equal(parsed()->count, RECORDED_MAX + 1);
+    assert_int_equal(parsed()->count, COMMAND_LOG_ROWS_MAX + 1);
 }
 
 /* ---- undo ---- */
@@ -203,27 +205,28 @@ static void undo_all(const char *keys, struct text *out) {
     open_ring("quorum majority");
     for (; *keys != '\0'; keys++)
         press(*keys == ';' ? CODE_ENTER : *keys);
-    for (press('z'); text_starts(d.answer, "undone: ") && out->length < 200; press('z')) {
-        const char *fault = d.answer + strlen("undone: ");
+    for (press('z'); text_starts_with(d.status_message, "undone: ") && out->length < 200;
+         press('z')) {
+        const char *fault = d.status_message + strlen("undone: ");
         text_addf(out, "%s%.*s", out->length > 0 ? ", " : "", (int)strcspn(fault, ";"), fault);
     }
-    EXPECT_TEXT(d.answer, "nothing to undo[...]");
+    EXPECT_TEXT(d.status_message, "nothing to undo[...]");
     const struct state *ring = dashboard_present(&d)->state;
-    assert_true(set_equal(state_awake(ring), set_all(5)) && !cuts_any(&ring->cuts));
-    STORY(act, "0 => +0s expect agreement within [...]"); /* so links and clocks are sound */
+    assert_true(set_equal(state_running(ring), set_all(5)) && !cuts_any(&ring->cuts));
+    SCRIPT(act, "0 => +0s expect agreement within [...]"); /* so links and clocks are sound */
 }
 
 TEST(z_undoes_the_last_fault_that_is_still_in_effect) {
-    STORY(undo_all, "k2s3i                                       => isolate C, pause B, kill A\n"
-                    "k2kr                                        => kill A\n"
-                    ":unplug A B;:cut A C;:plug B;               => cut A C, unplug A B\n"
-                    ":cut A C;:unplug A;                         => unplug A, cut A C\n"
-                    ":loss 10;:loss 20;                          => loss 20\n"
-                    ":loss 10 A > B;:loss 20 B > C;:loss 0 A > B; => loss 20 B > C\n"
-                    ":loss 10 A > B;:drift C 3%;:delay 5ms;"
-                    " => delay 5ms, drift C 3%, loss 10 A > B\n"
-                    ":partition A B | C D E;:partition A | B C D E;:cut C D;"
-                    " => cut C D, partition A | B C D E, partition A B | C D E\n");
+    SCRIPT(undo_all, "k2s3i                                       => isolate C, pause B, kill A\n"
+                     "k2kr                                        => kill A\n"
+                     ":unplug A B;:cut A C;:plug B;               => cut A C, unplug A B\n"
+                     ":cut A C;:unplug A;                         => unplug A, cut A C\n"
+                     ":loss 10;:loss 20;                          => loss 20\n"
+                     ":loss 10 A > B;:loss 20 B > C;:loss 0 A > B; => loss 20 B > C\n"
+                     ":loss 10 A > B;:drift C 3%;:delay 5ms;"
+                     " => delay 5ms, drift C 3%, loss 10 A > B\n"
+                     ":partition A B | C D E;:partition A | B C D E;:cut C D;"
+                     " => cut C D, partition A | B C D E, partition A B | C D E\n");
 }
 
 /* ---- breakpoints ---- */
@@ -244,34 +247,34 @@ static void all_stop_together(const char *settings, const char *keys, const char
     print_message("# %s\n", condition);
     open_with_leader(settings);
     const int64_t from_us = d.now_us;
-    pass(100 * US_PER_MS);
+    advance(100 * US_PER_MS);
     assert_false(
         scenario_parse(file, strlen(file), "", &scenario, &(struct statement_error){ 0 }, 1));
-    assert_true(session_play(&session, &scenario, &(struct err_info){ "" }));
+    assert_true(session_set_scenario(&session, &scenario, &(struct err_info){ "" }));
     if (can_be_expected)
         type(text_temp(":expect %s within 60s\n", condition));
     type(text_temp(":until %s\n", condition));
     type(keys);
 
-    for (int i = 0; i < 6000 && !d.paused; i++)
-        pass(0);
+    for (int i = 0; i < 6000 && !d.is_paused; i++)
+        advance(0);
     const int64_t true_us = d.breakpoint.true_us;
     type(" ");
-    pass(5 * US_PER_S);
-    assert_true(!d.breakpoint.active && session.player.index == 1);
-    assert_int_equal(session.player.done_us, true_us);
+    advance(5 * US_PER_S);
+    assert_true(!d.breakpoint.is_armed && session.runner.index == 1);
+    assert_int_equal(session.runner.done_us, true_us);
     if (can_be_expected)
         assert_expectation_met_at(true_us);
 
-    past_go_to(&d, from_us); /* the past is played in steps of a millisecond */
+    playback_seek(&d, from_us); /* the past is played in steps of a millisecond */
     type(text_temp(":until %s\n ", condition));
-    for (int i = 0; i < 3000 && d.breakpoint.active; i++)
-        pass(0);
-    assert_false(d.breakpoint.active);
+    for (int i = 0; i < 3000 && d.breakpoint.is_armed; i++)
+        advance(0);
+    assert_false(d.breakpoint.is_armed);
     assert_uint_in_range(d.now_us, true_us, true_us + US_PER_MS);
 }
 
-TEST(expect_wait_and_a_breakpoint_come_true_at_the_same_moment_also_in_the_past) {
+TEST(expect_wait_and_a_breakpoint_become_true_at_the_same_time_also_in_playback) {
     FOR_EACH (condition, "leader in others", "leader B", "no leader", "no leader for 300ms",
               "agreement in others for 1s", "stable for 3s", "role A down", "term 2",
               "term others >= 2")

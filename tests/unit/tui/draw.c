@@ -33,7 +33,7 @@ static int put(int row, int col, const char *text) {
 /* The rows, each ended by a newline, without the empty ones at the bottom. */
 static const char *screen(void) {
     static char bytes[1000];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     for (int row = 0; row < cells.rows; row++) {
         char line[CELLS_ROW_BYTES];
         (void)cells_row_text(&cells, row, line, sizeof line);
@@ -68,7 +68,7 @@ TEST(a_clip_that_reaches_beyond_the_grid_is_cut_to_it) {
     cells_clear(&cells, 2, 4);
     for (int row = 0; row < 20; row++) {
         (void)cells_text(&cells, outside, row, 0, STYLE_PLAIN, "xyz");
-        cells_mark(&cells, outside, row, 0, 9, true);
+        cells_set_reverse(&cells, outside, row, 0, 9, true);
     }
     EXPECT_TEXT(screen(), "  xy\n  xy");
     assert_int_equal(cells_at(&cells, outside, 3, 2), 0);
@@ -82,15 +82,15 @@ static void in_six_columns(const char *text, struct text *out) {
 }
 
 TEST(characters_take_the_columns_that_a_terminal_gives_them_and_hidden_ones_are_shown) {
-    STORY(in_six_columns, "选举 => 选举  |\n"
-                          "a选举人 => a选举 |\n"
-                          "👑 e\u0301 => 👑 e\u0301  |\n"
-                          "\u0301e => e     |\n"
-                          "नेता है => नेता है |\n"
-                          "قائد => قائد  |\n"
-                          "\033[J => \\u001b|\n"
-                          "\xe2\x80\xae => \\u202e|\n"
-                          "\xe2\x98 => \\ufffd|\n");
+    SCRIPT(in_six_columns, "选举 => 选举  |\n"
+                           "a选举人 => a选举 |\n"
+                           "👑 e\u0301 => 👑 e\u0301  |\n"
+                           "\u0301e => e     |\n"
+                           "नेता है => नेता है |\n"
+                           "قائد => قائد  |\n"
+                           "\033[J => \\u001b|\n"
+                           "\xe2\x80\xae => \\u202e|\n"
+                           "\xe2\x98 => \\ufffd|\n");
 }
 
 TEST(overwriting_half_of_a_wide_character_erases_the_other_half) {
@@ -120,15 +120,15 @@ TEST(a_row_never_overruns_its_buffer) {
 
 TEST(a_click_hits_what_was_drawn_there_last) {
     clear();
-    cells_begin(&cells, CLICK_NODE, 3);
+    cells_begin_clickable(&cells, CLICK_NODE, 3);
     put(1, 2, "abc");
-    cells_end(&cells);
+    cells_end_clickable(&cells);
     put(1, 4, "over it");
-    assert_true(cells_click(&cells, 1, 3).on == CLICK_NODE &&
+    assert_true(cells_click(&cells, 1, 3).target == CLICK_NODE &&
                 cells_click(&cells, 1, 3).number == 3);
-    assert_int_equal(cells_click(&cells, 1, 4).on, CLICK_NOTHING);
-    assert_int_equal(cells_click(&cells, 1, whole.cols).on, CLICK_NOTHING);
-    assert_int_equal(cells_click(&cells, -1, 3).on, CLICK_NOTHING);
+    assert_int_equal(cells_click(&cells, 1, 4).target, CLICK_NOTHING);
+    assert_int_equal(cells_click(&cells, 1, whole.cols).target, CLICK_NOTHING);
+    assert_int_equal(cells_click(&cells, -1, 3).target, CLICK_NOTHING);
 }
 
 TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
@@ -145,63 +145,64 @@ TEST(every_glyph_has_an_ascii_form_that_cannot_be_mistaken) {
 /* ---- figures, bars and strips ---- */
 
 static void duration(const char *line, struct text *out) {
-    text_add(out, words_duration(take(&line, "never") ? TIME_NEVER : take_number(&line)).data);
+    text_add(out,
+             compact_duration(consume(&line, "never") ? TIME_NEVER : consume_number(&line)).data);
 }
 
 TEST(durations_clocks_and_terms_are_rounded_down_and_stay_short) {
-    STORY(duration, "-5          => 0 ms\n"
-                    "85999       => 85 ms\n"
-                    "237999      => 230 ms\n"
-                    "999999      => 990 ms\n"
-                    "1000000     => 1.0 s\n"
-                    "9999999     => 9.9 s\n"
-                    "10000000    => 10 s\n"
-                    "99999999    => 99 s\n"
-                    "100000000   => 1 min\n"
-                    "720000000   => 12 min\n"
-                    "86400000000 => 24 h\n"
-                    "never       => 999 d\n");
-    EXPECT_TEXT(words_clock(12345678).data, "12.3 s");
-    EXPECT_TEXT(words_clock(83400000).data, "1:23.4");
-    EXPECT_TEXT(words_clock(INT64_C(3723400000)).data, "1:02:03.4");
-    EXPECT_TEXT(words_term(99999).data, "99999");
-    EXPECT_TEXT(words_term(100000).data, "100k");
-    EXPECT_TEXT(words_term(UINT32_MAX).data, "4294M");
+    SCRIPT(duration, "-5          => 0 ms\n"
+                     "85999       => 85 ms\n"
+                     "237999      => 230 ms\n"
+                     "999999      => 990 ms\n"
+                     "1000000     => 1.0 s\n"
+                     "9999999     => 9.9 s\n"
+                     "10000000    => 10 s\n"
+                     "99999999    => 99 s\n"
+                     "100000000   => 1 min\n"
+                     "720000000   => 12 min\n"
+                     "86400000000 => 24 h\n"
+                     "never       => 999 d\n");
+    EXPECT_TEXT(compact_clock(12345678).data, "12.3 s");
+    EXPECT_TEXT(compact_clock(83400000).data, "1:23.4");
+    EXPECT_TEXT(compact_clock(INT64_C(3723400000)).data, "1:02:03.4");
+    EXPECT_TEXT(compact_term(99999).data, "99999");
+    EXPECT_TEXT(compact_term(100000).data, "100k");
+    EXPECT_TEXT(compact_term(UINT32_MAX).data, "4294M");
 }
 
 static void bar(const char *line, struct text *out) {
-    const int64_t part = take_number(&line);
-    assert_true(take(&line, "of"));
+    const int64_t part = consume_number(&line);
+    assert_true(consume(&line, "of"));
     clear();
-    draw_bar(&cells, whole, 0, 0, 4, STYLE_BAR, part, take_number(&line));
+    draw_bar(&cells, whole, 0, 0, 4, STYLE_BAR, part, consume_number(&line));
     text_add(out, screen());
 }
 
 TEST(a_bar_shows_half_cells_and_is_empty_only_for_nothing) {
-    STORY(bar, "0 of 100    => ╌╌╌╌\n"
-               "1 of 100000 => ╸╌╌╌\n"
-               "50 of 100   => ━━╌╌\n"
-               "63 of 100   => ━━╸╌\n"
-               "100 of 100  => ━━━━\n"
-               "900 of 100  => ━━━━\n"
-               "5 of 0      => ╌╌╌╌\n"
-               "-5 of 100   => ╌╌╌╌\n"
-               "9223372036854775807 of 9223372036854775807 => ━━━━\n");
+    SCRIPT(bar, "0 of 100    => ╌╌╌╌\n"
+                "1 of 100000 => ╸╌╌╌\n"
+                "50 of 100   => ━━╌╌\n"
+                "63 of 100   => ━━╸╌\n"
+                "100 of 100  => ━━━━\n"
+                "900 of 100  => ━━━━\n"
+                "5 of 0      => ╌╌╌╌\n"
+                "-5 of 100   => ╌╌╌╌\n"
+                "9223372036854775807 of 9223372036854775807 => ━━━━\n");
 }
 
 static void cut_to(const char *line, struct text *out) {
-    const int cols = (int)take_number(&line);
+    const int cols = (int)consume_number(&line);
     clear();
-    draw_text_cut(&cells, whole, 0, 0, cols, STYLE_PLAIN, line);
+    draw_text_truncated(&cells, whole, 0, 0, cols, STYLE_PLAIN, line);
     text_add(out, screen());
 }
 
 TEST(a_text_that_is_too_long_is_cut_after_a_word) {
-    STORY(cut_to, "20 fits exactly in here         => fits exactly in here\n"
-                  "18 fits exactly in here         => fits exactly in …\n"
-                  "24 B signs A (promised for 3 s) => B signs A (promised …\n"
-                  "8 incomprehensible              => incompr…\n"
-                  "1 ab                            => …\n");
+    SCRIPT(cut_to, "20 fits exactly in here         => fits exactly in here\n"
+                   "18 fits exactly in here         => fits exactly in …\n"
+                   "24 B signs A (promised for 3 s) => B signs A (promised …\n"
+                   "8 incomprehensible              => incompr…\n"
+                   "1 ab                            => …\n");
 }
 
 static void strip_in(const char *cols, struct text *out) {
@@ -209,27 +210,27 @@ static void strip_in(const char *cols, struct text *out) {
     strip_add(&strip, 9, STYLE_PLAIN, "first");
     strip_add(&strip, 1, STYLE_PLAIN, "k kill");
     strip_add(&strip, 5, STYLE_PLAIN, "third");
-    strip.right = true;
+    strip.is_right_aligned = true;
     strip_add(&strip, 7, STYLE_PLAIN, "end");
     clear();
-    strip_draw(&strip, &cells, (struct rect){ 0, 0, 1, (int)take_number(&cols) });
+    strip_draw(&strip, &cells, (struct rect){ 0, 0, 1, (int)consume_number(&cols) });
     text_add(out, screen());
 }
 
 TEST(a_narrow_strip_drops_its_least_important_items_whole) {
-    STORY(strip_in, "40 =>  first | k kill | third             end\n"
-                    "30 =>  first | k kill | third   end\n"
-                    "25 =>  first | third       end\n"
-                    "18 =>  first        end\n"
-                    "8  =>  first\n"
-                    "4  =>\n");
+    SCRIPT(strip_in, "40 =>  first | k kill | third             end\n"
+                     "30 =>  first | k kill | third   end\n"
+                     "25 =>  first | third       end\n"
+                     "18 =>  first        end\n"
+                     "8  =>  first\n"
+                     "4  =>\n");
 }
 
 /* ---- recordings and pictures ---- */
 
 /* What the cells add to a recording as its next frame. */
 static const char *next_frame(void) {
-    static struct cast cast;
+    static struct asciicast cast;
     static char bytes[1000];
     memset(bytes, 0, sizeof bytes);
 
@@ -242,7 +243,7 @@ static const char *next_frame(void) {
 #define CSI "\\u001b["
 #define FRAME(bytes) "[0.000000, \"o\", \"" bytes "\"]\n"
 
-TEST(a_recording_gets_only_what_has_changed) {
+TEST(a_recording_gets_only_the_changes) {
     clear();
     cells_text(&cells, whole, 0, 0, STYLE_TITLE, "A");
     put(1, 0, "term 1 for 1.0 s");
@@ -263,12 +264,12 @@ static const char *svg_of(const char *top, const char *middle, const char *botto
     put(1, 0, middle);
     put(2, 0, bottom);
     FILE *out = fmemopen(svg, sizeof svg, "w");
-    picture_write(&cells, PICTURE_SVG, THEME_DARK, out);
+    screenshot_write(&cells, SCREENSHOT_SVG, THEME_DARK, out);
     assert_int_equal(fclose(out), 0);
     return svg;
 }
 
-TEST(in_a_picture_lines_are_paths_and_words_are_escaped) {
+TEST(in_a_screenshot_lines_are_paths_and_text_is_escaped) {
     const char *svg = svg_of("╭─ a ───╮", "│ <&> │", "╰───────╯");
     assert_true(strstr(svg, "─") == NULL && strstr(svg, "│") == NULL);
     EXPECT_TEXT(svg, "[...]&lt;&amp;&gt;[...]");
@@ -276,7 +277,7 @@ TEST(in_a_picture_lines_are_paths_and_words_are_escaped) {
 }
 
 /* A browser collapses several blanks, but not no-break spaces. */
-TEST(blanks_stay_as_many_as_they_are) {
+TEST(consecutive_blanks_are_preserved) {
     EXPECT_TEXT(svg_of("a  b c ── d", "", ""),
                 "[...]<text x=\"12\" y=\"26\">a</text>[...]"
                 "<text x=\"39\" y=\"26\" textLength=\"72\">b c \u00a0\u00a0\u00a0d</text>[...]");
@@ -315,7 +316,7 @@ static double contrast(uint32_t a, uint32_t b) {
 }
 
 /* Machado, Oliveira and Fernandes, 2009, severity 1, in linear RGB. */
-static const double eyes[][3][3] = {
+static const double vision_types[][3][3] = {
     { { 1, 0, 0 }, { 0, 1, 0 }, { 0, 0, 1 } },
     { { 0.152286, 1.052583, -0.204868 }, /* protanopia */
       { 0.114503, 0.786281, 0.099216 },
@@ -327,23 +328,24 @@ static const double eyes[][3][3] = {
       { -0.078411, 0.930809, 0.147602 },
       { 0.004733, 0.691367, 0.303900 } },
 };
-enum { EYES = COUNT_OF(eyes) };
+enum { VISION_TYPES = COUNT_OF(vision_types) };
 
-static double bend(double t) {
+static double lab_curve(double t) {
     return t > 0.008856 ? cbrt(t) : 7.787 * t + 16.0 / 116;
 }
 
 /* CIE L*a*b*, as this kind of colour vision sees it. */
-static void lab_of(uint32_t rgb, int eye, double out[3]) {
+static void lab_of(uint32_t rgb, int vision, double out[3]) {
     double l[3], s[3];
     linear_of(rgb, l);
     for (int i = 0; i < 3; i++) {
-        s[i] = eyes[eye][i][0] * l[0] + eyes[eye][i][1] * l[1] + eyes[eye][i][2] * l[2];
+        s[i] = vision_types[vision][i][0] * l[0] + vision_types[vision][i][1] * l[1] +
+               vision_types[vision][i][2] * l[2];
         s[i] = s[i] < 0 ? 0 : s[i] > 1 ? 1 : s[i];
     }
-    const double x = bend((0.4124 * s[0] + 0.3576 * s[1] + 0.1805 * s[2]) / 0.95047);
-    const double y = bend(0.2126 * s[0] + 0.7152 * s[1] + 0.0722 * s[2]);
-    const double z = bend((0.0193 * s[0] + 0.1192 * s[1] + 0.9505 * s[2]) / 1.08883);
+    const double x = lab_curve((0.4124 * s[0] + 0.3576 * s[1] + 0.1805 * s[2]) / 0.95047);
+    const double y = lab_curve(0.2126 * s[0] + 0.7152 * s[1] + 0.0722 * s[2]);
+    const double z = lab_curve((0.0193 * s[0] + 0.1192 * s[1] + 0.9505 * s[2]) / 1.08883);
     out[0] = 116 * y - 16;
     out[1] = 500 * (x - y);
     out[2] = 200 * (y - z);
@@ -352,10 +354,10 @@ static void lab_of(uint32_t rgb, int eye, double out[3]) {
 /* The CIE 1976 difference for the colour vision to which it is smallest. */
 static double distance(uint32_t a, uint32_t b) {
     double least = 1e9;
-    for (int eye = 0; eye < EYES; eye++) {
+    for (int vision = 0; vision < VISION_TYPES; vision++) {
         double la[3], lb[3], sum = 0;
-        lab_of(a, eye, la);
-        lab_of(b, eye, lb);
+        lab_of(a, vision, la);
+        lab_of(b, vision, lb);
         for (int i = 0; i < 3; i++)
             sum += (la[i] - lb[i]) * (la[i] - lb[i]);
         if (sqrt(sum) < least)
@@ -364,12 +366,12 @@ static double distance(uint32_t a, uint32_t b) {
     return least;
 }
 
-static uint32_t ink(enum theme theme, enum style style) {
-    return theme_ink(theme, theme_look(theme, DEPTH_256, style));
+static uint32_t foreground(enum theme theme, enum style style) {
+    return theme_foreground_rgb(theme, theme_attrs(theme, DEPTH_256, style));
 }
 
-static uint32_t paper(enum theme theme, enum style style) {
-    return theme_paper(theme, theme_look(theme, DEPTH_256, style));
+static uint32_t background(enum theme theme, enum style style) {
+    return theme_background_rgb(theme, theme_attrs(theme, DEPTH_256, style));
 }
 
 static const enum style roles[] = { STYLE_FOLLOWER, STYLE_PRE_CANDIDATE, STYLE_CANDIDATE,
@@ -382,7 +384,8 @@ TEST(the_colour_blind_themes_keep_the_roles_apart_for_every_colour_vision) {
     for (size_t t = 0; t < 2; t++) {
         for (int i = 0; i < ROLES; i++) {
             for (int j = 0; j < i; j++)
-                assert_true(distance(ink(themes[t], roles[i]), ink(themes[t], roles[j])) > 20);
+                assert_true(distance(foreground(themes[t], roles[i]),
+                                     foreground(themes[t], roles[j])) > 20);
         }
     }
 }
@@ -390,27 +393,30 @@ TEST(the_colour_blind_themes_keep_the_roles_apart_for_every_colour_vision) {
 TEST(the_measure_of_distance_finds_colours_that_look_the_same) {
     assert_true(distance(0x000000, 0xffffff) > 99 && distance(0x808080, 0x808080) < 0.001);
     /* gold and red on white look the same without green cones; hence the other themes */
-    assert_true(distance(ink(THEME_LIGHT, STYLE_LEADER), ink(THEME_LIGHT, STYLE_BAD)) < 5);
+    assert_true(
+        distance(foreground(THEME_LIGHT, STYLE_LEADER), foreground(THEME_LIGHT, STYLE_BAD)) < 5);
 }
 
 TEST(in_the_contrast_theme_every_word_has_a_contrast_of_seven) {
     for (enum style style = 0; style < STYLE_COUNT; style++) {
         if (style == STYLE_BAR_EMPTY || style == STYLE_FRAME)
             continue; /* no words */
-        assert_true(contrast(ink(THEME_CONTRAST, style), paper(THEME_CONTRAST, style)) >= 7);
+        assert_true(
+            contrast(foreground(THEME_CONTRAST, style), background(THEME_CONTRAST, style)) >= 7);
     }
 }
 
 /* No colour can exceed 4.6 on both.  3 is the minimum of WCAG 2.1, section 1.4.11. */
 TEST(the_default_theme_is_readable_on_black_and_on_white) {
     for (enum style style = 0; style < STYLE_COUNT; style++) {
-        const struct theme_look look = theme_look(THEME_NEUTRAL, DEPTH_256, style);
+        const struct theme_attrs look = theme_attrs(THEME_NEUTRAL, DEPTH_256, style);
         if (look.bg != THEME_DEFAULT) {
             assert_int_not_equal(look.fg, THEME_DEFAULT);
-            assert_true(contrast(ink(THEME_NEUTRAL, style), paper(THEME_NEUTRAL, style)) >= 4.5);
+            assert_true(contrast(foreground(THEME_NEUTRAL, style),
+                                 background(THEME_NEUTRAL, style)) >= 4.5);
         } else if (look.fg != THEME_DEFAULT) {
-            assert_true(contrast(ink(THEME_NEUTRAL, style), 0x000000) >= 3);
-            assert_true(contrast(ink(THEME_NEUTRAL, style), 0xffffff) >= 3);
+            assert_true(contrast(foreground(THEME_NEUTRAL, style), 0x000000) >= 3);
+            assert_true(contrast(foreground(THEME_NEUTRAL, style), 0xffffff) >= 3);
         }
     }
 }
@@ -418,16 +424,16 @@ TEST(the_default_theme_is_readable_on_black_and_on_white) {
 TEST(down_is_red_and_differs_from_a_warning_in_every_coloured_theme) {
     for (enum theme theme = 0; theme < THEME_MONO; theme++) {
         double rgb[3];
-        linear_of(ink(theme, STYLE_DOWN), rgb);
+        linear_of(foreground(theme, STYLE_DOWN), rgb);
         assert_true(rgb[0] > 4 * rgb[1] && rgb[0] > 4 * rgb[2]);
-        assert_int_not_equal(ink(theme, STYLE_DOWN), ink(theme, STYLE_WARN));
+        assert_int_not_equal(foreground(theme, STYLE_DOWN), foreground(theme, STYLE_WARN));
     }
 }
 
 TEST(roles_are_readable_in_every_theme_that_knows_its_background) {
     for (enum theme theme = THEME_NEUTRAL + 1; theme < THEME_COUNT; theme++) {
         for (int i = 0; i < ROLES; i++)
-            assert_true(contrast(ink(theme, roles[i]), paper(theme, roles[i])) >= 4.3);
+            assert_true(contrast(foreground(theme, roles[i]), background(theme, roles[i])) >= 4.3);
     }
 }
 
@@ -437,7 +443,7 @@ TEST(every_style_uses_only_colours_that_the_terminal_has) {
         for (enum depth depth = 0; depth < DEPTH_COUNT; depth++) {
             const int highest = theme == THEME_MONO ? THEME_DEFAULT : most[depth];
             for (enum style style = 0; style < STYLE_COUNT; style++) {
-                const struct theme_look look = theme_look(theme, depth, style);
+                const struct theme_attrs look = theme_attrs(theme, depth, style);
                 assert_uint_in_range(look.fg + 1, 0, highest + 1);
                 assert_uint_in_range(look.bg + 1, 0, highest + 1);
             }
@@ -446,6 +452,6 @@ TEST(every_style_uses_only_colours_that_the_terminal_has) {
 }
 
 TEST(without_colours_the_leader_and_what_is_broken_stand_out) {
-    assert_true(theme_look(THEME_MONO, DEPTH_256, STYLE_BAD).attributes & THEME_REVERSE);
-    assert_true(theme_look(THEME_DARK, DEPTH_MONO, STYLE_LEADER).attributes & THEME_BOLD);
+    assert_true(theme_attrs(THEME_MONO, DEPTH_256, STYLE_BAD).attributes & THEME_REVERSE);
+    assert_true(theme_attrs(THEME_DARK, DEPTH_MONO, STYLE_LEADER).attributes & THEME_BOLD);
 }

@@ -18,7 +18,7 @@
 
 enum { KILLS_PER_RUN = 10 };
 
-static const struct timers *const timers = &sim.ring.config.timers;
+static const struct timers *const timers = &sim.network.config.timers;
 static struct rng chance;
 static bool jitter_per_message; /* otherwise a link keeps its delay until the next kill */
 static int retries, candidates; /* since the last kill */
@@ -29,18 +29,18 @@ static struct elect_config dashboard_config(uint8_t nodes, enum quorum_policy po
     settings_init(&options.settings);
     options.settings.nodes = nodes;
     options.settings.quorum = policy;
-    options.settings.given |= SETTING_BIT(NODES) | SETTING_BIT(QUORUM);
-    assert_int_equal(next_first(&run, &options), 0);
+    options.settings.specified |= SETTING_BIT(NODES) | SETTING_BIT(QUORUM);
+    assert_int_equal(next_run_first(&run, &options), 0);
     return run.header.elect;
 }
 
 static void randomize_delay(uint8_t from, uint8_t to) {
-    sim.ring.link[from][to].delay_us = rng_below(&chance, (uint32_t)timers->hop_us / 2 + 1);
+    sim.network.link[from][to].delay_us = rng_below(&chance, (uint32_t)timers->hop_us / 2 + 1);
 }
 
 static void randomize_all_delays(void) {
-    for (uint8_t from = 0; from < sim.ring.config.nodes; from++) {
-        for (uint8_t to = 0; to < sim.ring.config.nodes; to++)
+    for (uint8_t from = 0; from < sim.network.config.nodes; from++) {
+        for (uint8_t to = 0; to < sim.network.config.nodes; to++)
             randomize_delay(from, to);
     }
 }
@@ -48,9 +48,9 @@ static void randomize_all_delays(void) {
 static void observe(const struct event *event) {
     if (event->kind == EVENT_SEND && jitter_per_message)
         randomize_delay(event->from, event->to);
-    retries += event->kind == EVENT_PRE_VOTE && event->why == WHY_RETRY;
+    retries += event->kind == EVENT_PRE_VOTE && event->reason == REASON_RETRY;
     retries += event->kind == EVENT_SEND && event->direct;
-    candidates += event->kind == EVENT_ROLE && event->why == WHY_PRE_VOTE_WON;
+    candidates += event->kind == EVENT_ROLE && event->reason == REASON_PRE_VOTE_WON;
 }
 
 /* Kills the leader at a random time between two heartbeats, and waits until all follow a new one.
@@ -62,7 +62,7 @@ static bool failover_is_clean(void) {
     randomize_all_delays();
     retries = candidates = 0;
 
-    const int64_t deadline_us = sim.ring.now_us + 3 * timers_recovery_us(timers);
+    const int64_t deadline_us = sim.network.now_us + 3 * timers_recovery_us(timers);
     while (agreed() == NODE_NONE)
         assert_true(sim_step(&sim, deadline_us, &sink));
     return retries == 0 && candidates == 1;
@@ -72,53 +72,53 @@ static bool failover_is_clean(void) {
 static void revive_one(void) {
     uint8_t node;
     do {
-        node = (uint8_t)rng_below(&chance, sim.ring.config.nodes);
-    } while (sim.ring.node[node].alive);
+        node = (uint8_t)rng_below(&chance, sim.network.config.nodes);
+    } while (sim.network.node[node].alive);
     command(text_temp("revive %s", node_name(node)));
-    run_for(timers_join_us(timers));
+    run_for(timers_join_delay_us(timers));
 }
 
 /* Kills one leader after another, and returns how many of the failovers were not clean.  Nodes are
  * revived at random, and whenever the next kill would leave no quorum. */
-static int count_stalls(const struct elect_config *config, uint64_t seed) {
+static int count_retried_failovers(const struct elect_config *config, uint64_t seed) {
     const int down_max = (config->nodes - 1) / (config->policy == QUORUM_MAJORITY ? 2 : 1);
-    int stalls = 0, down = 0;
+    int retried = 0, down = 0;
     rng_init(&chance, seed);
     prepare(*config, seed);
     on_event = observe;
     randomize_all_delays();
     sim_start(&sim, &sink);
     for (int i = 0; i < KILLS_PER_RUN; i++) {
-        stalls += !failover_is_clean();
+        retried += !failover_is_clean();
         for (down++; down == down_max || (down > 0 && rng_below(&chance, 3) == 0); down--)
             revive_one();
     }
-    return stalls;
+    return retried;
 }
 
 static void check_every_size(enum quorum_policy policy, bool per_message) {
-    const int runs = unless_all(10, 100);
+    const int runs = case_count(10, 100);
     int worst = 0;
     jitter_per_message = per_message;
     /* One of two nodes is no majority. */
     for (uint8_t nodes = policy == QUORUM_MAJORITY ? 3 : 2; nodes <= NODES_MAX; nodes++) {
         const struct elect_config config = dashboard_config(nodes, policy);
-        int stalls = 0;
+        int retried = 0;
         for (int seed = 1; seed <= runs; seed++)
-            stalls += count_stalls(&config, (uint64_t)seed);
+            retried += count_retried_failovers(&config, (uint64_t)seed);
         print_message("# %s, %d nodes: %d of %d failovers stalled\n", quorum_table[policy].name,
-                      nodes, stalls, runs * KILLS_PER_RUN);
-        worst = stalls > worst ? stalls : worst;
+                      nodes, retried, runs * KILLS_PER_RUN);
+        worst = retried > worst ? retried : worst;
     }
     assert_true(100 * worst <= runs * KILLS_PER_RUN);
 }
 
-TEST(at_most_one_failover_in_a_hundred_stalls_if_each_message_has_its_own_delay) {
+TEST(at_most_one_failover_in_a_hundred_retries_if_each_message_has_its_own_delay) {
     check_every_size(QUORUM_ACTIVE, true);
     check_every_size(QUORUM_MAJORITY, true);
 }
 
-TEST(at_most_one_failover_in_a_hundred_stalls_if_the_delays_change_at_the_kill) {
+TEST(at_most_one_failover_in_a_hundred_retries_if_the_delays_change_at_the_kill) {
     check_every_size(QUORUM_ACTIVE, false);
     check_every_size(QUORUM_MAJORITY, false);
 }

@@ -24,14 +24,14 @@ static struct cells before;
 
 /* How to open each page in a state in which all its keys have an effect.  For the output of
  * programs see tests/cli/dashboard/programs.txt. */
-static const struct way {
+static const struct page_setup {
     const struct page *page;
     const char *type;
     int press[5];
-} ways[] = {
+} page_setups[] = {
     { &main_page, "", { CODE_WHEEL_UP } },
     { &space_time_page, "t", { CODE_END, CODE_UP, CODE_UP, CODE_PAGE_UP } },
-    { &why_page, "y", { CODE_LEFT, CODE_PAGE_DOWN } },
+    { &explanation_page, "y", { CODE_LEFT, CODE_PAGE_DOWN } },
     { &menu_page, "L", { CODE_DOWN, CODE_DOWN } },
     { &partition_page, "p", { 0 } },
     { &prompt_page, ":heal A B\n:theme dark\n:ki ki", { CODE_UP, CODE_LEFT } },
@@ -42,15 +42,15 @@ static const struct way {
       { CODE_UP } },
     { &search_page, "L/a le", { CODE_LEFT, CODE_DOWN } },
 };
-enum { WAYS = COUNT_OF(ways) };
+enum { PAGE_SETUPS = COUNT_OF(page_setups) };
 
 /* The keys of a page, except those that quit or write a file. */
 static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
     const struct key *keys[KEYS_MAX];
     int count = 0;
-    for (int i = keymap_of_page(&pages_of_ring, page, keys); i-- > 0;) {
-        key_function *function = keys[i]->press;
-        if (function == key_quit || (keys[i]->flags & KEY_WRITES))
+    for (int i = keymap_of_page(&dashboard_pages, page, keys); i-- > 0;) {
+        key_handler *function = keys[i]->press;
+        if (function == key_quit || (keys[i]->flags & KEY_WRITES_FILE))
             continue;
         if (page == &main_page && text_equal(keys[i]->label, "q"))
             continue;
@@ -61,15 +61,16 @@ static int codes_of(const struct page *page, int out[4 * KEY_CODES_MAX]) {
 }
 
 TEST(esc_leaves_every_page_and_f10_quits_there) {
-    for (const struct way *way = ways; way < ways + WAYS; way++) {
+    for (const struct page_setup *page_setup = page_setups; page_setup < page_setups + PAGE_SETUPS;
+         page_setup++) {
         open_with_leader("");
-        type(way->type);
-        assert_ptr_equal(page_on_top(&d), way->page);
+        type(page_setup->type);
+        assert_ptr_equal(page_on_top(&d), page_setup->page);
         assert_true(keymap_find(&d, CODE_F10)->press == key_quit);
-        for (int code = ' '; way->page->kind == PAGE_INPUT && code <= '~'; code++)
+        for (int code = ' '; page_setup->page->kind == PAGE_INPUT && code <= '~'; code++)
             assert_null(keymap_find(&d, code)); /* it is text there */
         press(CODE_ESC);
-        assert_true(page_on_top(&d) != way->page || way->page == &main_page);
+        assert_true(page_on_top(&d) != page_setup->page || page_setup->page == &main_page);
     }
 }
 
@@ -85,32 +86,33 @@ TEST(arrows_select_by_position_and_stay_in_the_present) {
     for (size_t i = 0; i < COUNT_OF(steps); i++) {
         press(steps[i].code);
         assert_int_equal(d.selected, steps[i].selected);
-        assert_false(d.playhead->past);
+        assert_false(d.playhead->is_past);
     }
 }
 
 TEST(the_key_of_a_page_is_not_taken_by_another) {
     open_ring("");
-    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
+    for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         int codes[KEY_CODES_MAX];
         if ((*page)->key.help == NULL || key_codes(&(*page)->key, codes) == 0)
             continue;
         const struct key *key = keymap_find(&d, codes[0]);
-        const bool has_rival_help = key->help != NULL && key->works == (*page)->key.works;
-        if (key != &(*page)->key && (key->press != key_page || has_rival_help))
+        const bool has_conflicting_help =
+            key->help != NULL && key->available == (*page)->key.available;
+        if (key != &(*page)->key && (key->press != key_page || has_conflicting_help))
             fail_msg("%s: %s is taken", (*page)->title, key->label);
     }
 }
 
 /* A misspelt name would be a key that does nothing. */
 TEST(every_name_in_a_table_is_a_key) {
-    for (const struct page *const *page = pages_of_ring.pages; *page != NULL; page++) {
+    for (const struct page *const *page = dashboard_pages.pages; *page != NULL; page++) {
         const struct key *keys[KEYS_MAX];
-        for (int i = keymap_of_page(&pages_of_ring, *page, keys); i-- > 0;) {
+        for (int i = keymap_of_page(&dashboard_pages, *page, keys); i-- > 0;) {
             char names[200];
             int codes[KEY_CODES_MAX];
             snprintf(names, sizeof names, "%s %s", keys[i]->label,
-                     keys[i]->also ? keys[i]->also : "");
+                     keys[i]->aliases ? keys[i]->aliases : "");
             for (char *name = strtok(names, " "); name != NULL; name = strtok(NULL, " ")) {
                 if (key_codes(&(struct key){ .label = name }, codes) == 0 &&
                     !text_equal(name, "arrows"))
@@ -122,37 +124,40 @@ TEST(every_name_in_a_table_is_a_key) {
 
 TEST(with_readonly_no_key_acts_on_the_ring) {
     open_with_leader("");
-    d.readonly = true;
+    d.is_readonly = true;
     const int recorded = d.command_log->count; /* the first leader */
-    for (const struct way *way = ways; way < ways + WAYS; way++) {
+    for (const struct page_setup *page_setup = page_setups; page_setup < page_setups + PAGE_SETUPS;
+         page_setup++) {
         int codes[4 * KEY_CODES_MAX];
-        for (int i = codes_of(way->page, codes); i-- > 0;) {
-            page_home(&d);
+        for (int i = codes_of(page_setup->page, codes); i-- > 0;) {
+            page_close_overlays(&d);
             page_open(&d, &main_page);
-            if (d.playhead->past)
+            if (d.playhead->is_past)
                 press('n');
-            type(way->type);
+            type(page_setup->type);
             press(codes[i]);
             press(CODE_ENTER);
             assert_int_equal(d.command_log->count, recorded);
             assert_int_equal(d.speed_permille, 1000);
-            assert_false(d.paused);
+            assert_false(d.is_paused);
         }
     }
 }
 
 TEST(every_key_changes_the_screen_on_each_of_its_pages) {
-    for (const struct way *way = ways; way < ways + WAYS; way++) {
-        const bool must_scroll = way->page == &why_page || way->page == &help_page;
+    for (const struct page_setup *page_setup = page_setups; page_setup < page_setups + PAGE_SETUPS;
+         page_setup++) {
+        const bool must_scroll =
+            page_setup->page == &explanation_page || page_setup->page == &help_page;
         const int rows = must_scroll ? 12 : 30;
         int codes[4 * KEY_CODES_MAX];
-        for (int i = codes_of(way->page, codes); i-- > 0;) {
+        for (int i = codes_of(page_setup->page, codes); i-- > 0;) {
             if (codes[i] == '1')
                 continue; /* already selected */
             open_with_leader("");
-            pass(US_PER_S);
-            type(way->type);
-            for (const int *code = way->press; *code != 0; code++) {
+            advance(US_PER_S);
+            type(page_setup->type);
+            for (const int *code = page_setup->press; *code != 0; code++) {
                 draw_at(rows, 100);
                 press(*code);
             }
@@ -160,27 +165,29 @@ TEST(every_key_changes_the_screen_on_each_of_its_pages) {
             before = *d.cells;
             press(codes[i]);
             draw_at(rows, 100);
-            if (!d.over && memcmp(&before.cell, &d.cells->cell, sizeof before.cell) == 0)
-                fail_msg("%s: %s does nothing", way->page->title, code_name(codes[i]).data);
+            if (!d.should_exit && memcmp(&before.cell, &d.cells->cell, sizeof before.cell) == 0)
+                fail_msg("%s: %s does nothing", page_setup->page->title, code_name(codes[i]).data);
         }
     }
 }
 
 TEST(the_help_of_every_page_fits_80x24) {
-    for (const struct way *way = ways; way < ways + WAYS; way++) {
-        if (way->page == &help_page || way->page->kind == PAGE_INPUT)
+    for (const struct page_setup *page_setup = page_setups; page_setup < page_setups + PAGE_SETUPS;
+         page_setup++) {
+        if (page_setup->page == &help_page || page_setup->page->kind == PAGE_INPUT)
             continue;
         open_with_leader("");
-        type(way->type);
+        type(page_setup->type);
         press(CODE_F1);
         draw_at(24, 80);
         assert_ptr_equal(page_on_top(&d), &help_page);
         assert_int_equal(page_sheet_state(&d, &help_page)->top_max, 0);
 
         const struct key *keys[KEYS_MAX];
-        for (int i = keymap_of_page(d.page_set, way->page, keys); i-- > 0;) {
-            if (keymap_is_explained(&d, way->page, keys[i]) && !shows(keys[i]->help))
-                fail_msg("%s: the help of %s is not whole", way->page->title, keys[i]->label);
+        for (int i = keymap_of_page(d.page_set, page_setup->page, keys); i-- > 0;) {
+            if (keymap_is_in_help(&d, page_setup->page, keys[i]) && !shows(keys[i]->help))
+                fail_msg("%s: the help of %s is not whole", page_setup->page->title,
+                         keys[i]->label);
         }
     }
 }
@@ -189,13 +196,13 @@ static void is_in_glossary(const char *text) {
     glossary_open(&d, text);
     if (shows("nothing here contains"))
         fail_msg("%s is not found", text);
-    page_home(&d);
+    page_close_overlays(&d);
 }
 
 TEST(the_glossary_finds_every_command_and_statement) {
     open_ring("");
-    struct prompt_word word;
-    for (int i = 0; prompt_word_at(&d, i, &word) && word.help != NULL; i++)
+    struct prompt_command word;
+    for (int i = 0; prompt_command_at(&d, i, &word) && word.help != NULL; i++)
         is_in_glossary(word.help);
     for (int i = 0; subjects_command(i) != NULL; i++)
         is_in_glossary(subjects_command(i)->syntax);
@@ -220,22 +227,22 @@ static void check_script(const char *line, struct text *out) {
         text_addf(out, "%u:%u: %s", number, error.column, error.message);
 }
 
-TEST(a_mistake_in_a_script_is_reported_with_its_place) {
-    STORY(check_script, "key k;  wiat \"x\" => 2:3: [...]did you mean `wait`?[...]\n"
-                        "key                => 1:4: [...]expected one of Enter, Esc[...]\n"
-                        "key k Entr         => 1:7: [...]did you mean `Enter`?[...]\n"
-                        "key xyzzy          => 1:5: [...]not `xyzzy`[...]\n"
-                        "wait x             => 1:6: [...]expected a text in \"...\"[...]\n"
-                        "wait \"x           => 1:6: [...]no closing \"[...]\n"
-                        "wait \"\"          => 1:6: [...]the text is empty[...]\n"
-                        "wait \"x\" 5       => 1:10: [...]`5` needs a unit[...]\n"
-                        "wait \"x\" 5s 6s   => 1:13: [...]expected the end of the line[...]\n"
-                        "sleep 0s           => 1:7: [...]a duration above 0[...]\n"
-                        "resize 0x5         => 1:8: [...]expected COLUMNSxROWS[...]\n"
-                        "resize 80x24x      => 1:8: [...]expected COLUMNSxROWS[...]\n"
-                        "click 3            => 1:8: [...]expected a column of the screen[...]\n"
-                        "click 111 3        => 1:7: [...]expected a row of the screen[...]\n"
-                        "type \"ä\"         => 1:6: [...]only ASCII[...]\n"
-                        "quit now           => 1:6: [...]expected the end of the line[...]\n");
+TEST(an_error_in_a_script_is_reported_with_its_location) {
+    SCRIPT(check_script, "key k;  wiat \"x\" => 2:3: [...]did you mean `wait`?[...]\n"
+                         "key                => 1:4: [...]expected one of Enter, Esc[...]\n"
+                         "key k Entr         => 1:7: [...]did you mean `Enter`?[...]\n"
+                         "key xyzzy          => 1:5: [...]not `xyzzy`[...]\n"
+                         "wait x             => 1:6: [...]expected a text in \"...\"[...]\n"
+                         "wait \"x           => 1:6: [...]no closing \"[...]\n"
+                         "wait \"\"          => 1:6: [...]the text is empty[...]\n"
+                         "wait \"x\" 5       => 1:10: [...]`5` needs a unit[...]\n"
+                         "wait \"x\" 5s 6s   => 1:13: [...]expected the end of the line[...]\n"
+                         "sleep 0s           => 1:7: [...]a duration above 0[...]\n"
+                         "resize 0x5         => 1:8: [...]expected COLUMNSxROWS[...]\n"
+                         "resize 80x24x      => 1:8: [...]expected COLUMNSxROWS[...]\n"
+                         "click 3            => 1:8: [...]expected a column of the screen[...]\n"
+                         "click 111 3        => 1:7: [...]expected a row of the screen[...]\n"
+                         "type \"ä\"         => 1:6: [...]only ASCII[...]\n"
+                         "quit now           => 1:6: [...]expected the end of the line[...]\n");
     assert_int_equal(script_parse("key \0k", 6, false, &(struct statement_error){ 0 }), 1);
 }

@@ -25,33 +25,33 @@ static enum style style_of(const char *text) {
 
 TEST(a_down_node_is_red_and_the_others_are_amber_until_one_leads) {
     open_with_leader("");
-    pass(US_PER_S);
+    advance(US_PER_S);
     assert_int_equal(style_of("C ● follower"), STYLE_FOLLOWER);
     type("K");
-    pass(0);
+    advance(0);
     assert_int_equal(style_of("╭▸1 A ✖ down"), STYLE_DOWN);
     assert_int_equal(style_of("╭ 3 C"), STYLE_WARN);
     assert_int_equal(style_of("C ○ follower"), STYLE_WARN);
-    pass(4 * US_PER_S);
+    advance(4 * US_PER_S);
     assert_int_equal(style_of("╭ 3 C ● follower"), STYLE_LINK);
 }
 
 TEST(only_the_side_without_the_leader_is_amber) {
     open_with_leader("");
     type("3i");
-    pass(US_PER_S);
+    advance(US_PER_S);
     assert_int_equal(style_of("╭▸3 C ○ follower"), STYLE_WARN);
     assert_int_equal(style_of("B ● follower"), STYLE_FOLLOWER);
 }
 
 TEST(the_timeline_shows_an_outage_while_it_lasts_and_afterwards) {
     open_with_leader("");
-    pass(US_PER_S);
+    advance(US_PER_S);
     assert_false(shows("░"));
     type("K");
-    pass(US_PER_S);
+    advance(US_PER_S);
     assert_int_equal(style_of("░░░ "), STYLE_WARN);
-    pass(12 * US_PER_S);
+    advance(12 * US_PER_S);
     type("r"); /* a mark this late merges the bins */
     EXPECT_ON_SCREEN("━✖░░[...]░░★━");
     assert_false(shows("█"));
@@ -60,7 +60,7 @@ TEST(the_timeline_shows_an_outage_while_it_lasts_and_afterwards) {
 TEST(the_timeline_shows_a_split_brain_also_in_ascii) {
     open_with_leader("quorum none");
     type("pp");
-    pass(5 * US_PER_S);
+    advance(5 * US_PER_S);
     assert_int_equal(style_of("███"), STYLE_ERROR);
     d.ascii = true;
     EXPECT_ON_SCREEN("!!!");
@@ -77,11 +77,11 @@ TEST(the_footer_has_kill_revive_and_partition_at_every_width_and_in_every_state)
         }
     }
 
-    d.readonly = true;
+    d.is_readonly = true;
     assert_false(shows("k kill"));
 }
 
-TEST(the_status_bar_of_tmux_costs_neither_the_lease_bar_nor_the_quote) {
+TEST(the_status_bar_of_tmux_hides_neither_the_lease_bar_nor_the_quote) {
     for (int nodes = 2; nodes <= 8; nodes++) {
         open_with_leader(text_temp("nodes %d", nodes));
         draw_at(23, 80);

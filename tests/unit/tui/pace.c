@@ -30,7 +30,7 @@
 static struct sim sim;
 static struct event events[20000];
 static int count;
-static struct state ring;
+static struct state cluster_state;
 
 static void record(struct event_sink *self, const struct event *event) {
     assert_true(count < (int)COUNT_OF(events));
@@ -42,15 +42,16 @@ static struct event_sink sink = { record };
 static void start(uint8_t nodes, enum quorum_policy policy) {
     static const uint8_t order[NODES_MAX] = { 0, 1, 2, 3, 4, 5, 6, 7, 8, 9 };
     struct elect_config config = { .policy = policy };
-    struct timers wanted = { .hop_us = (nodes <= 5 ? 40 : 20) * US_PER_MS,
-                             .drift_ppm = DRIFT_PPM_DEFAULT };
-    elect_ring(&config, order, nodes);
-    wanted.heartbeat_us = timers_derive(nodes, policy, &wanted).ring_us;
-    config.timers = timers_derive(nodes, policy, &wanted);
+    struct timers expected = { .hop_us = (nodes <= 5 ? 40 : 20) * US_PER_MS,
+                               .drift_ppm = DRIFT_PPM_DEFAULT };
+    elect_set_ring(&config, order, nodes);
+    expected.heartbeat_us = timers_derive(nodes, policy, &expected).ring_us;
+    config.timers = timers_derive(nodes, policy, &expected);
     count = 0;
     sim_init(&sim, &config, 42);
     sim_start(&sim, &sink);
-    state_init(&ring, &(struct trace_header){ .subject = &subject_builtin, .elect = config });
+    state_init(&cluster_state,
+               &(struct trace_header){ .subject = &subject_builtin, .elect = config });
 }
 
 static void run_to(int64_t until_us) {
@@ -58,26 +59,26 @@ static void run_to(int64_t until_us) {
         continue;
 }
 
-static void give(const char *text) {
+static void submit(const char *text) {
     struct command command;
-    assert_true(command_parse(text, ring.elect.nodes, &command));
+    assert_true(command_parse(text, cluster_state.elect.nodes, &command));
     sim_command(&sim, &command, &sink);
 }
 
 static uint32_t slow(void) {
-    return (uint32_t)(ring.elect.timers.hop_us * 1000 / PACE_HOP_US);
+    return (uint32_t)(cluster_state.elect.timers.hop_us * 1000 / PACE_HOP_US);
 }
 
 static struct pace pace_at(int64_t now_us) {
-    return pace_of(&ring, now_us, true, PACE_HOP_US);
+    return pace_of(&cluster_state, now_us, true, PACE_HOP_US);
 }
 
 /* ---- whole runs ---- */
 
 /* Does a current candidate go on to win this candidacy, with no command in between? */
 static bool is_election(int at) {
-    for (uint8_t node = 0; node < ring.elect.nodes; node++) {
-        const struct state_node *n = &ring.node[node];
+    for (uint8_t node = 0; node < cluster_state.elect.nodes; node++) {
+        const struct state_node *n = &cluster_state.node[node];
         if (n->role == ROLE_LEADER || (n->role == ROLE_FOLLOWER && n->pre_vote_us == TIME_PAST))
             continue;
         for (int i = at + 1; i < count; i++) {
@@ -99,23 +100,23 @@ static bool is_election(int at) {
 
 /* Is the token that has just elected a leader still collecting votes? */
 static bool more_votes_come(int64_t now_us) {
-    for (int i = 0; i < ring.flight_count; i++) {
-        const struct state_flight *flight = &ring.flight[i];
-        const struct state_node *origin = &ring.node[flight->origin];
-        if (flight->message == MESSAGE_HEARTBEAT && flight->due_us > now_us && origin->led &&
-            origin->leased_us == now_us && origin->changed_us == now_us)
+    for (int i = 0; i < cluster_state.in_flight_count; i++) {
+        const struct state_message *flight = &cluster_state.in_flight[i];
+        const struct state_node *origin = &cluster_state.node[flight->origin];
+        if (flight->message == MESSAGE_HEARTBEAT && flight->due_us > now_us && origin->has_led &&
+            origin->lease_granted_us == now_us && origin->changed_us == now_us)
             return true;
     }
     return false;
 }
 
 /* Replays the run, instant by instant.  From rest_us on nothing is worth watching. */
-static void check_pace(const char *story, int64_t rest_us) {
+static void check_pace(const char *commands, int64_t rest_us) {
     bool campaigns = false, disturbed = false;
     struct pace pace = pace_at(0);
     for (int i = 0; i + 1 < count; i++) {
         const int64_t now_us = events[i].t_us, next_us = events[i + 1].t_us;
-        state_event(&ring, &events[i]);
+        state_apply_event(&cluster_state, &events[i]);
         campaigns |= events[i].kind == EVENT_PRE_VOTE;
         disturbed |= events[i].kind == EVENT_COMMAND || events[i].kind == EVENT_START;
         if (next_us == now_us)
@@ -133,59 +134,60 @@ static void check_pace(const char *story, int64_t rest_us) {
         if (now_us >= rest_us && (pace.permille < 1000 || pace.change_us < next_us))
             wrong = "slow at rest";
         if (wrong != NULL) {
-            fail_msg("%s: %d nodes, %s, at %s: %s", story, ring.elect.nodes,
-                     quorum_table[ring.elect.policy].name, short_time(now_us).data, wrong);
+            fail_msg("%s: %d nodes, %s, at %s: %s", commands, cluster_state.elect.nodes,
+                     quorum_table[cluster_state.elect.policy].name, short_time(now_us).data, wrong);
         }
         campaigns = disturbed = false;
     }
 }
 
 /* Each command is given when the ring has settled. */
-static void play(uint8_t nodes, enum quorum_policy policy, const char *story) {
+static void run_commands(uint8_t nodes, enum quorum_policy policy, const char *commands) {
     start(nodes, policy);
-    const int64_t settle_us = timers_half_connected_recovery_us(&ring.elect.timers);
+    const int64_t settle_us = timers_partial_partition_recovery_us(&cluster_state.elect.timers);
     int64_t now_us = settle_us;
-    for (const char *at = story; *at != '\0'; at += strspn(at, ", "), now_us += settle_us) {
+    for (const char *at = commands; *at != '\0'; at += strspn(at, ", "), now_us += settle_us) {
         run_to(now_us);
-        give(text_temp("%.*s", (int)strcspn(at, ","), at));
+        submit(text_temp("%.*s", (int)strcspn(at, ","), at));
         at += strcspn(at, ",");
     }
     run_to(now_us + settle_us);
-    check_pace(story, now_us);
+    check_pace(commands, now_us);
 }
 
 TEST(every_election_is_slow_from_its_beginning_and_a_ring_at_rest_is_not) {
-    FOR_EACH (story, "kill A, revive A", "isolate A, heal", "pause A, resume A",
+    FOR_EACH (commands, "kill A, revive A", "isolate A, heal", "pause A, resume A",
               "cut A B, kill A, heal", "cut A > B, heal", "kill A B, revive A B",
               "kill A, kill B, revive A, revive B") {
         for (uint8_t nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
             for (enum quorum_policy policy = 0; policy < QUORUM_COUNT; policy++)
-                play(nodes, policy, story);
+                run_commands(nodes, policy, commands);
         }
     }
 }
 
-TEST(that_holds_for_random_faults_in_the_middle_of_elections_too) {
-    static const char *const words[] = { "kill", "revive", "pause", "resume", "isolate" };
-    struct rng dice;
-    rng_init(&dice, 7);
-    for (int round = 0; round < unless_all(100, 300); round++) {
+TEST(elections_are_also_slow_with_random_faults_in_the_middle) {
+    static const char *const tokens[] = { "kill", "revive", "pause", "resume", "isolate" };
+    struct rng rng;
+    rng_init(&rng, 7);
+    for (int round = 0; round < case_count(100, 300); round++) {
         const uint8_t nodes = (uint8_t)(NODES_MIN + round % (NODES_MAX - NODES_MIN + 1));
         int64_t now_us = 0;
         start(nodes, round / 10 % 2 == 0 ? QUORUM_ACTIVE : QUORUM_MAJORITY);
         for (int i = 0; i < 8; i++) {
-            const char x = (char)('A' + rng_below(&dice, nodes));
-            const char y = (char)('A' + (x - 'A' + 1 + rng_below(&dice, nodes - 1u)) % nodes);
-            const uint32_t word = rng_below(&dice, 8);
-            run_to(now_us += rng_below(&dice, (uint32_t)ring.elect.timers.vote_timeout_us * 2));
+            const char x = (char)('A' + rng_below(&rng, nodes));
+            const char y = (char)('A' + (x - 'A' + 1 + rng_below(&rng, nodes - 1u)) % nodes);
+            const uint32_t word = rng_below(&rng, 8);
+            run_to(now_us +=
+                   rng_below(&rng, (uint32_t)cluster_state.elect.timers.vote_timeout_us * 2));
             if (word < 5)
-                give(text_temp("%s %c", words[word], x));
+                submit(text_temp("%s %c", tokens[word], x));
             else if (word == 5)
-                give("heal");
+                submit("heal");
             else
-                give(text_temp("cut %c %s%c", x, word == 6 ? "" : "> ", y));
+                submit(text_temp("cut %c %s%c", x, word == 6 ? "" : "> ", y));
         }
-        now_us += 2 * timers_half_connected_recovery_us(&ring.elect.timers);
+        now_us += 2 * timers_partial_partition_recovery_us(&cluster_state.elect.timers);
         run_to(now_us + 2 * US_PER_S);
         check_pace("random", now_us);
     }
@@ -196,69 +198,70 @@ TEST(that_holds_for_random_faults_in_the_middle_of_elections_too) {
 /* "TIME COMMAND": the output is the speed then, and what B is. */
 static void at(const char *line, struct text *out) {
     int64_t now_us;
-    assert_true(take_duration(&line, &now_us));
+    assert_true(consume_duration(&line, &now_us));
     run_to(now_us);
     if (*line != '\0')
-        give(line);
-    while (ring.events < (uint64_t)count)
-        state_event(&ring, &events[ring.events]);
+        submit(line);
+    while (cluster_state.events < (uint64_t)count)
+        state_apply_event(&cluster_state, &events[cluster_state.events]);
     text_addf(out, "%s, B is %s", pace_at(now_us).permille == slow() ? "slow" : "fast",
-              status_word(state_status(&ring, 1, now_us)));
+              status_short_name(state_status(&cluster_state, 1, now_us)));
 }
 
-TEST(a_candidacy_is_followed_to_the_end_of_its_hop_even_if_all_nodes_die) {
+TEST(a_campaign_is_followed_to_the_end_of_its_hop_even_if_all_nodes_die) {
     start(5, QUORUM_ACTIVE);
-    STORY(at, "60ms kill A B C D E => slow, B is down\n"
-              "79ms                => slow, B is down\n"
-              "89ms                => fast, B is down\n");
+    SCRIPT(at, "60ms kill A B C D E => slow, B is down\n"
+               "79ms                => slow, B is down\n"
+               "89ms                => fast, B is down\n");
 }
 
 TEST(votes_that_are_lost_are_not_waited_for) {
     start(5, QUORUM_ACTIVE);
-    STORY(at, "5s kill A => fast, B is follower");
+    SCRIPT(at, "5s kill A => fast, B is follower");
     int ms = 5000;
-    while (ring.node[1].role != ROLE_CANDIDATE)
-        STORY(at, text_temp("%dms => [...]", ++ms));
-    STORY(at, text_temp("%dms partition A B | C D E => slow, B is candidate", ms += 2 * 40));
-    STORY(at, text_temp("%dms => slow, B is candidate", ms += 40));
-    STORY(at,
-          text_temp("%dms => fast, B is candidate", ms + (int)ring.elect.timers.ring_us / 1000));
+    while (cluster_state.node[1].role != ROLE_CANDIDATE)
+        SCRIPT(at, text_temp("%dms => [...]", ++ms));
+    SCRIPT(at, text_temp("%dms partition A B | C D E => slow, B is candidate", ms += 2 * 40));
+    SCRIPT(at, text_temp("%dms => slow, B is candidate", ms += 40));
+    SCRIPT(at, text_temp("%dms => fast, B is candidate",
+                         ms + (int)cluster_state.elect.timers.ring_us / 1000));
 }
 
-TEST(nodes_that_resume_late_start_an_election_at_once) {
+TEST(nodes_that_resume_late_start_an_election_immediately) {
     start(3, QUORUM_MAJORITY);
-    STORY(at, "5s pause A B C => slow, B is paused\n"
-              "8999999us      => fast, B is paused\n"
-              "9s resume A B C  => slow, B is [...]\n");
+    SCRIPT(at, "5s pause A B C => slow, B is paused\n"
+               "8999999us      => fast, B is paused\n"
+               "9s resume A B C  => slow, B is [...]\n");
 }
 
-static void happens(int ms, uint8_t node, enum event_kind kind, enum role role) {
-    state_event(&ring, &(struct event){ .t_us = ms * US_PER_MS,
-                                        .kind = kind,
-                                        .node = node,
-                                        .from = node,
-                                        .to = 2,
-                                        .id = 1,
-                                        .role = role,
-                                        .lease_until_us = TIME_NEVER });
+static void put_event(int ms, uint8_t node, enum event_kind kind, enum role role) {
+    state_apply_event(&cluster_state, &(struct event){ .t_us = ms * US_PER_MS,
+                                                       .kind = kind,
+                                                       .node = node,
+                                                       .from = node,
+                                                       .to = 2,
+                                                       .id = 1,
+                                                       .role = role,
+                                                       .lease_until_us = TIME_NEVER });
 }
 
 /* Only the program knows when it will start an election. */
-TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_for_ever) {
-    state_init(&ring, &(struct trace_header){
-                          .subject = &subject_program,
-                          .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
+TEST(programs_without_a_leader_are_watched_fairly_slowly_but_not_forever) {
+    state_init(&cluster_state,
+               &(struct trace_header){
+                   .subject = &subject_program,
+                   .elect = { .nodes = 3, .policy = QUORUM_NONE, .timers.hop_us = 5000 } });
     for (uint8_t node = 0; node < 3; node++)
-        happens(0, node, EVENT_START, ROLE_FOLLOWER);
+        put_event(0, node, EVENT_START, ROLE_FOLLOWER);
     assert_int_equal(pace_at(0).permille, 8 * slow());
-    happens(200, 0, EVENT_ROLE, ROLE_CANDIDATE);
-    happens(200, 0, EVENT_SEND, ROLE_FOLLOWER);
+    put_event(200, 0, EVENT_ROLE, ROLE_CANDIDATE);
+    put_event(200, 0, EVENT_SEND, ROLE_FOLLOWER);
     assert_int_equal(pace_at(201000).permille, slow());
-    happens(205, 2, EVENT_DELIVER, ROLE_FOLLOWER);
-    happens(205, 0, EVENT_ROLE, ROLE_LEADER);
-    happens(205, 0, EVENT_LEASE, ROLE_LEADER);
+    put_event(205, 2, EVENT_DELIVER, ROLE_FOLLOWER);
+    put_event(205, 0, EVENT_ROLE, ROLE_LEADER);
+    put_event(205, 0, EVENT_LEASE, ROLE_LEADER);
     assert_int_equal(pace_at(206000).permille, 1000);
-    happens(7000, 0, EVENT_STOP, ROLE_FOLLOWER); /* without a command */
+    put_event(7000, 0, EVENT_STOP, ROLE_FOLLOWER); /* without a command */
     assert_int_equal(pace_at(7 * US_PER_S).permille, 8 * slow());
     assert_int_equal(pace_at(17 * US_PER_S).permille, 1000);
 }
@@ -268,12 +271,12 @@ TEST(a_late_frame_finds_the_election_at_its_beginning) {
     speed_set(&d, 0);
     type("K");
     while (d.pace.change_us == TIME_NEVER || d.present_us < d.pace.change_us - 50000)
-        pass(0);
+        advance(0);
     const int64_t change_us = d.pace.change_us;
     assert_true(d.present_us < change_us);
-    clock_pass(240000);
+    clock_advance(240000);
     d.real_us = clock_now_us();
-    intake_events(&d);
+    ingest_events(&d);
     assert_uint_in_range(d.present_us, change_us, change_us + 240 * 160);
     assert_int_equal(speed_now(&d), 160);
 }

@@ -46,12 +46,12 @@ static int any_code(void) {
     const int at = below(keymap_of_page(d.page_set, page_on_top(&d), keys));
     const struct key *key = keys[at];
     const int count = key_codes(key, codes);
-    const bool quits_or_writes = key->press == key_quit || (key->flags & KEY_WRITES);
+    const bool quits_or_writes = key->press == key_quit || (key->flags & KEY_WRITES_FILE);
     return quits_or_writes || count == 0 ? 'x' : codes[below(count)];
 }
 
 /* Every cell can be drawn; in ASCII it is ASCII. */
-static void assert_sound(void) {
+static void assert_drawable(void) {
     for (int row = 0; row < d.cells->rows; row++) {
         for (int col = 0; col < d.cells->cols; col++) {
             const struct cell *cell = &d.cells->cell[row][col];
@@ -90,9 +90,9 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
             const bool huge = below(50) == 0;
             d.ascii = below(2) == 0;
             draw_at(1 + below(huge ? CELLS_ROWS_MAX : 60), 1 + below(huge ? CELLS_COLS_MAX : 200));
-            assert_sound();
-            for (int p = 0; pages_of_ring.pages[p] != NULL; p++)
-                seen |= (unsigned)(pages_of_ring.pages[p] == page_on_top(&d)) << p;
+            assert_drawable();
+            for (int p = 0; dashboard_pages.pages[p] != NULL; p++)
+                seen |= (unsigned)(dashboard_pages.pages[p] == page_on_top(&d)) << p;
             if (below(12) == 0)
                 any_statement();
             else if (below(12) == 0)
@@ -100,23 +100,24 @@ TEST(any_keys_at_any_size_leave_the_screen_intact) {
             else
                 press(any_code());
             if (below(4) == 0)
-                pass(below(200) * US_PER_MS);
+                advance(below(200) * US_PER_MS);
         }
     }
-    for (int p = 0; pages_of_ring.pages[p] != NULL; p++) /* only programs have output */
-        assert_true((seen >> p & 1) != 0 || pages_of_ring.pages[p] == &output_page);
+    for (int p = 0; dashboard_pages.pages[p] != NULL; p++) /* only programs have output */
+        assert_true((seen >> p & 1) != 0 || dashboard_pages.pages[p] == &output_page);
 }
 
 /* ---- what is drawn where ------------------------------------------------------------------- */
 
 /* Where the panels are on a screen of this size. */
-static struct stage *stage_now(void) {
-    static struct stage stage;
+static struct ring_layout *ring_layout_now(void) {
+    static struct ring_layout stage;
     static struct scene scene;
     struct layout layout;
     screen_layout(&d, &layout);
-    scene_compute(&scene, &d, RUN_FIRST, draw_narrowed(layout.body, layout.body.cols - 2), d.cells);
-    stage = scene.stage;
+    scene_compute(&scene, &d, COMPARISON_FIRST, draw_narrowed(layout.body, layout.body.cols - 2),
+                  d.cells);
+    stage = scene.layout;
     for (int i = 0; i < stage.nodes; i++) {
         stage.panel[i].row += layout.body.row;
         stage.panel[i].col += layout.body.col + 1;
@@ -129,7 +130,7 @@ TEST(a_click_on_a_panel_selects_its_node) {
         open_ring(text_temp("nodes %d", nodes));
         for (int i = 0; i < 3; i++) {
             draw_at(sizes[i][0], sizes[i][1]);
-            const struct stage *stage = stage_now();
+            const struct ring_layout *stage = ring_layout_now();
             for (int node = 0; node < nodes; node++) {
                 const struct rect panel = stage->panel[node];
                 assert_int_equal(d.cells->cell[panel.row][panel.col + 4].rune, 'A' + node);
@@ -174,7 +175,7 @@ static int count_tokens(void) {
                 (style == STYLE_HEARTBEAT || style == STYLE_BAD)) {
                 assert_true(has_its_sign(cell));
             }
-            count += sign && d.cells->under[row][col].on == CLICK_NOTHING &&
+            count += sign && d.cells->click_at[row][col].target == CLICK_NOTHING &&
                      (style == STYLE_PRE_VOTE || style == STYLE_HEARTBEAT || style == STYLE_BAD);
         }
     }
@@ -193,9 +194,9 @@ TEST(tokens_travel_between_the_panels_and_never_over_one) {
         for (size_t i = 0; i < 8 * 60; i++) {
             if (i % 60 == 0)
                 type(faults[i / 60]);
-            pass(30 * US_PER_MS);
+            advance(30 * US_PER_MS);
             draw_at(sizes[i % 3][0], sizes[i % 3][1]);
-            const struct stage *stage = stage_now();
+            const struct ring_layout *stage = ring_layout_now();
             seen += count_tokens();
             for (int node = 0; node < nodes; node++) {
                 if (d.view->state->node[node].live)
@@ -209,12 +210,12 @@ TEST(tokens_travel_between_the_panels_and_never_over_one) {
 /* The panels preview the cut; the messages are not affected. */
 TEST(a_cut_that_is_only_planned_stops_no_token) {
     open_with_leader("");
-    pass(US_PER_S);
+    advance(US_PER_S);
     press('p');
     EXPECT_ON_SCREEN("group AB?");
     assert_false(shows("✂"));
     for (int i = 0; i < 60; i++) {
-        pass(10 * US_PER_MS);
+        advance(10 * US_PER_MS);
         assert_false(shows("✗"));
     }
 }
@@ -245,7 +246,7 @@ TEST(selecting_another_node_moves_nothing_but_the_highlight) {
 TEST(the_event_that_is_picked_stays_visible) {
     int picked = 0;
     open_with_leader("");
-    pass(300 * US_PER_MS);
+    advance(300 * US_PER_MS);
     press('t');
     draw_at(40, 100);
     before = *d.cells;
@@ -254,7 +255,7 @@ TEST(the_event_that_is_picked_stays_visible) {
             const uint32_t rune = before.cell[row][col].rune;
             if (rune != U'✓' && rune != U'★')
                 continue;
-            if (before.under[row][col].on != CLICK_EVENT)
+            if (before.click_at[row][col].target != CLICK_EVENT)
                 continue;
             press(CODE_END);
             draw_at(40, 100);
@@ -271,11 +272,11 @@ TEST(the_event_that_is_picked_stays_visible) {
 }
 
 /* The scale changes between the frame and the click. */
-TEST(a_click_on_the_timeline_means_what_was_drawn) {
+TEST(a_click_on_the_timeline_uses_the_scale_that_was_drawn) {
     open_ring("");
-    pass(9900 * US_PER_MS);
+    advance(9900 * US_PER_MS);
     draw_at(24, 80);
-    pass(300 * US_PER_MS);
+    advance(300 * US_PER_MS);
     click(21, 36);
     assert_uint_in_range(d.now_us, 4900 * US_PER_MS, 5100 * US_PER_MS);
 }
@@ -283,7 +284,7 @@ TEST(a_click_on_the_timeline_means_what_was_drawn) {
 TEST(a_newcomer_sees_what_to_try_from_the_start_until_a_key_is_pressed) {
     for (int nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         open_ring(text_temp("nodes %d", nodes));
-        d.first_start = true;
+        d.shows_welcome = true;
         draw_at(24, 80);
         EXPECT_ON_SCREEN("K   kill the leader[...]r   revive it[...]p   partition[...]k kills "
                          "it[...]?   help");
@@ -295,7 +296,7 @@ TEST(a_newcomer_sees_what_to_try_from_the_start_until_a_key_is_pressed) {
 /* The text of a panel, row after row; it lasts until the next call. */
 static const char *text_of(struct rect panel) {
     static char bytes[4000];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     for (int row = panel.row; row < panel.row + panel.rows; row++) {
         for (int col = panel.col; col < panel.col + panel.cols; col++) {
             const uint32_t rune = d.cells->cell[row][col].rune;
@@ -314,27 +315,27 @@ TEST(every_panel_has_role_term_and_last_heartbeat) {
     };
     for (int nodes = NODES_MIN; nodes <= NODES_MAX; nodes++) {
         open_with_leader(text_temp("nodes %d", nodes));
-        pass(US_PER_S);
+        advance(US_PER_S);
         type(nodes > 4 ? ":pause B\n:kill C\n" : "");
         for (size_t i = 0; i < COUNT_OF(screens); i++) {
             draw_at(screens[i][0], screens[i][1]);
-            const struct stage *stage = stage_now();
+            const struct ring_layout *stage = ring_layout_now();
             assert_true(stage->fits);
             for (int node = 0; node < nodes; node++) {
-                const char *wanted = node == 0 ? "leader" : "follower";
+                const char *expected = node == 0 ? "leader" : "follower";
                 if (nodes > 4 && (node == 1 || node == 2))
-                    wanted = node == 1 ? "paused" : "down";
-                const char *age = text_equal(wanted, "down") ? "" : "heartbeat";
+                    expected = node == 1 ? "paused" : "down";
+                const char *age = text_equal(expected, "down") ? "" : "heartbeat";
                 EXPECT_TEXT(text_of(stage->panel[node]),
-                            text_temp("[...]%s[...]term 1 [...]%s [...] s[...]", wanted, age));
+                            text_temp("[...]%s[...]term 1 [...]%s [...] s[...]", expected, age));
             }
         }
     }
 }
 
-TEST(five_nodes_say_the_sentences_of_the_exercise_on_the_smallest_usual_terminal) {
+TEST(five_nodes_show_the_sentences_of_the_exercise_on_the_smallest_usual_terminal) {
     open_with_leader("");
-    pass(US_PER_S);
+    advance(US_PER_S);
     draw_at(24, 80);
     EXPECT_ON_SCREEN("\"I am the leader!\"[...]\"Node A is the leader.\"");
     draw_at(40, 120);
@@ -346,7 +347,7 @@ TEST(five_nodes_say_the_sentences_of_the_exercise_on_the_smallest_usual_terminal
 /* The kinds of its lines, oldest first; a * marks one that stands for several events. */
 static const char *logged(void) {
     static char bytes[8000];
-    struct text out = text_in(bytes, sizeof bytes);
+    struct text out = text_init(bytes, sizeof bytes);
     const struct view *view = dashboard_present(&d);
     for (int back = view_log_count(view); back-- > 0;) {
         const struct view_line *line = view_log_at(view, back);
@@ -356,7 +357,7 @@ static const char *logged(void) {
             command_print(&line->event.command, &out);
         else
             text_add(&out, event_name(&line->event));
-        if (line->times > 5 && line->last_us > line->event.t_us + US_PER_S)
+        if (line->repeat_count > 5 && line->last_us > line->event.t_us + US_PER_S)
             text_add(&out, "*");
     }
     return bytes;
@@ -364,19 +365,19 @@ static const char *logged(void) {
 
 TEST(heartbeats_add_no_lines_and_a_vote_is_not_repeated_as_following) {
     open_with_leader("");
-    pass(100 * US_PER_MS);
+    advance(100 * US_PER_MS);
     const char *before_heartbeats = text_temp("%s", logged());
     const uint64_t events = dashboard_present(&d)->state->events;
-    pass(10 * US_PER_S);
+    advance(10 * US_PER_S);
     assert_true(dashboard_present(&d)->state->events > events + 100);
     EXPECT_TEXT(logged(), before_heartbeats);
     assert_null(strstr(logged(), "follow"));
 }
 
-TEST(what_repeats_is_counted_in_one_line) {
+TEST(repeated_events_are_counted_in_one_line) {
     open_with_leader("nodes 3\nquorum majority");
     type(":isolate C\n");
-    pass(10 * US_PER_S);
+    advance(10 * US_PER_S);
     EXPECT_TEXT(strstr(logged(), "isolate"), "isolate C skip drop skip* pre_vote* skip drop");
 }
 
@@ -391,9 +392,9 @@ TEST(the_active_list_is_logged_only_if_the_quorum_depends_on_it) {
 
 TEST(a_full_log_keeps_the_newest_lines) {
     open_ring("");
-    for (int i = 1; i <= VIEW_NOTABLE_MAX + 1; i++)
+    for (int i = 1; i <= VIEW_LOG_MAX + 1; i++)
         type(text_temp(":note %d\n", i));
-    EXPECT_TEXT(logged(), text_temp(" note 2 note 3 [...] note %d", VIEW_NOTABLE_MAX + 1));
+    EXPECT_TEXT(logged(), text_temp(" note 2 note 3 [...] note %d", VIEW_LOG_MAX + 1));
 }
 
 static void violate(int ms, enum property property, bool expected) {
@@ -404,22 +405,22 @@ static void violate(int ms, enum property property, bool expected) {
                                                        .detail = "so it is" });
 }
 
-TEST(the_first_violation_is_kept_and_expected_ones_do_not_count) {
+TEST(the_first_violation_is_retained_and_expected_ones_do_not_count) {
     open_ring("");
     const struct view *view = dashboard_present(&d);
-    violate(1, PROPERTY_S2, true);
+    violate(1, PROPERTY_SINGLE_LEADER, true);
     assert_int_equal(view->violations, 0);
-    violate(2, PROPERTY_S2, false);
-    assert_true(view->violations == 1 && view->property[PROPERTY_S2].unexpected == 1);
-    assert_int_equal(view->property[PROPERTY_S2].first_us, US_PER_MS);
-    EXPECT_TEXT(view->property[PROPERTY_S2].detail, "so it is");
+    violate(2, PROPERTY_SINGLE_LEADER, false);
+    assert_true(view->violations == 1 && view->property[PROPERTY_SINGLE_LEADER].unexpected == 1);
+    assert_int_equal(view->property[PROPERTY_SINGLE_LEADER].first_us, US_PER_MS);
+    EXPECT_TEXT(view->property[PROPERTY_SINGLE_LEADER].detail, "so it is");
 }
 
 TEST(the_property_that_broke_first_is_named_and_the_others_are_counted) {
     open_ring("");
-    violate(3100, PROPERTY_S5, false);
-    violate(3101, PROPERTY_S2, false);
-    violate(3102, PROPERTY_S1, false);
+    violate(3100, PROPERTY_LEASE_WITHIN_VOTES, false);
+    violate(3101, PROPERTY_SINGLE_LEADER, false);
+    violate(3102, PROPERTY_ELECTION_SAFETY, false);
     EXPECT_ON_SCREEN("lease within votes violated at 3.1 s +2   UNSAFE ✗");
 }
 
@@ -435,36 +436,36 @@ TEST(after_a_day_the_times_in_the_log_are_not_cut) {
 
 /* Brought up to date, as before each frame. */
 static const struct view *second(void) {
-    while (!intake_second_world(&d))
+    while (!ingest_comparison(&d))
         continue;
-    assert_non_null(d.second);
-    if (!d.playhead->past)
-        assert_int_equal(d.second->session.now_us, d.now_us);
-    return second_run_view(d.second, d.now_us);
+    assert_non_null(d.comparison);
+    if (!d.playhead->is_past)
+        assert_int_equal(d.comparison->session.now_us, d.now_us);
+    return comparison_view(d.comparison, d.now_us);
 }
 
 static void assert_same(void) {
     const struct state *here = d.view->state, *there = second()->state;
     assert_int_equal(here->events, there->events);
-    assert_int_equal(here->flight_count, there->flight_count);
+    assert_int_equal(here->in_flight_count, there->in_flight_count);
     for (uint8_t i = 0; i < here->elect.nodes; i++) {
         const struct state_node *one = &here->node[i], *other = &there->node[i];
         assert_int_equal(state_status(here, i, d.now_us), state_status(there, i, d.now_us));
         assert_int_equal(one->term, other->term);
-        assert_int_equal(one->voted, other->voted);
+        assert_int_equal(one->voted_for, other->voted_for);
         assert_int_equal(one->vote_until_us, other->vote_until_us);
-        assert_int_equal(one->lease_us, other->lease_us);
+        assert_int_equal(one->lease_until_us, other->lease_until_us);
     }
 }
 
 static void pass_and_compare(int64_t us) {
     for (int64_t done_us = 0; done_us < us; done_us += 70 * US_PER_MS) {
-        pass(60 * US_PER_MS);
+        advance(60 * US_PER_MS);
         assert_same();
     }
 }
 
-TEST(two_worlds_with_the_same_settings_are_the_same_now_and_in_the_past) {
+TEST(two_clusters_with_the_same_settings_are_the_same_now_and_in_the_past) {
     open_with_leader("");
     type("K:beside quorum active\n"); /* in the middle of a run */
     assert_same();
@@ -476,37 +477,37 @@ TEST(two_worlds_with_the_same_settings_are_the_same_now_and_in_the_past) {
     type("zz");
     pass_and_compare(2 * US_PER_S);
     for (int64_t t_us = d.present_us; t_us > 0; t_us -= 97 * US_PER_MS + 1) {
-        past_go_to(&d, t_us);
+        playback_seek(&d, t_us);
         assert_same();
     }
 }
 
-TEST(a_fault_from_the_past_strikes_the_present_of_both_worlds) {
+TEST(a_fault_submitted_in_playback_affects_the_present_of_both_clusters) {
     open_with_leader("");
     type(":beside quorum active\n");
-    pass(US_PER_S);
+    advance(US_PER_S);
     type("K");
-    pass(2 * US_PER_S);
+    advance(2 * US_PER_S);
     assert_same();
-    past_go_to(&d, 500 * US_PER_MS);
+    playback_seek(&d, 500 * US_PER_MS);
     type(":kill C\n");
-    assert_false(d.playhead->past);
+    assert_false(d.playhead->is_past);
     pass_and_compare(2 * US_PER_S);
     assert_false(second()->state->node[0].live);
     assert_false(second()->state->node[2].live);
 }
 
 /* A moment of the second story would lead to an unrelated one of the first. */
-TEST(only_the_story_of_the_first_world_is_clicked) {
+TEST(only_the_incident_of_the_first_cluster_is_clickable) {
     int steps[2] = { 0, 0 };
     open_with_leader("");
     type("W:partition minority | majority\n");
-    pass(4 * US_PER_S);
+    advance(4 * US_PER_S);
     (void)second();
     draw_at(40, 120);
     for (int row = 0; row < 40; row++) {
         for (int col = 0; col < 120; col++) {
-            steps[col / 60] += cells_click(d.cells, row, col).on == CLICK_STEP;
+            steps[col / 60] += cells_click(d.cells, row, col).target == CLICK_STEP;
         }
     }
     assert_true(steps[0] > 0);
@@ -517,7 +518,7 @@ TEST(a_healthy_start_shows_dropped_pre_votes_but_no_cross) {
     bool has_shown_drop = false;
     open_ring("");
     while (d.now_us < US_PER_S) {
-        pass(0);
+        advance(0);
         has_shown_drop |= shows("∅ B");
         assert_false(shows("✗"));
     }

@@ -17,7 +17,7 @@ static void open_toy(const struct subject_tui *tui) {
     toy = subject_builtin;
     toy.name = "toy";
     toy.tui = tui;
-    subjects_use(subjects);
+    subjects_register(subjects);
     open_with_leader("");
 }
 
@@ -29,7 +29,7 @@ static void offer_crash(const struct fault_menu *menu) {
     fault_menu_offer(menu, "crash {target}", "the toy breaks");
 }
 
-TEST(its_line_is_in_the_panels_at_any_size) {
+TEST(a_subject_line_is_in_the_panels_at_any_size) {
     static const struct subject_tui tui = { .add_panel_lines = add_greeting };
     open_toy(&tui);
 
@@ -42,18 +42,18 @@ TEST(its_line_is_in_the_panels_at_any_size) {
     EXPECT_ON_SCREEN("hello from B");
 }
 
-TEST(its_fault_is_in_the_menu) {
+TEST(a_subject_fault_is_in_the_menu) {
     static const struct subject_tui tui = { .offer_faults = offer_crash };
     open_toy(&tui);
 
     type("f");
     EXPECT_ON_SCREEN("crash A[...]the toy breaks");
     type("\t\t\n"); /* past `resign` and `drift` */
-    pass(0);
+    advance(0);
     assert_false(d.view->state->node[0].live);
 }
 
-TEST(without_a_part_it_has_the_usual_help_and_legend) {
+TEST(a_subject_without_hooks_has_the_default_help_and_legend) {
     open_toy(NULL);
     draw_at(50, 120);
 

@@ -14,14 +14,16 @@
 #include "systems/subject/trace/app.h"
 
 /* See property_info.check(). */
-void judge_app(struct monitor *monitor, const struct event *event, enum property property);
-/* See subject_judge.span(). */
-struct timed_failure judge_app_span(const struct monitor *monitor);
-/* Returns until when a run that was to end at asked_us waits for the application, or TIME_PAST. */
-int64_t judge_app_open_us(const struct monitor *monitor, int64_t asked_us);
+void app_checker_event(struct monitor *monitor, const struct event *event, enum property property);
+/* See subject_checker.timed_failure_of(). */
+struct timed_failure app_checker_timed_failure(const struct monitor *monitor);
+/* Returns until when a run that was to end at planned_end_us waits for the application, or
+ * TIME_PAST. */
+int64_t app_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Returns why a run that ends now has not checked the application, or NULL; static storage. */
-const struct own_reason *judge_app_doubt(const struct app *app, int64_t now_us);
+const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct app *app,
+                                                                   int64_t now_us);
 /* Adds how the application has failed, in a run in which it has. */
-void judge_app_describe(const struct app_summary *summary, struct text *out);
+void app_checker_describe(const struct app_summary *summary, struct text *out);
 /* Adds a part of that, the numbers of its worst outage: "its throughput fell from 20/s to 5/s". */
-void judge_app_describe_symptom(const struct app_summary *summary, struct text *out);
+void app_checker_describe_symptom(const struct app_summary *summary, struct text *out);

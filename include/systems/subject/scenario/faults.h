@@ -14,14 +14,14 @@ enum survey_scope {
 };
 
 /* The order of a row's steps; see harness/survey/survey_row.c. */
-enum survey_course {
-    COURSE_LASTING,   /* the repair, if there is any, follows the failover */
-    COURSE_EACH_LINK, /* likewise, with a row for each link of harness/survey/survey_links.h */
-    COURSE_RESTART,   /* the repair follows as soon as the targets have stopped */
-    COURSE_NO_FAULT,  /* likewise, after a long baseline */
-    COURSE_ROLLING,   /* likewise for each node in turn, with a recovery after each */
-    COURSE_UPGRADE,   /* likewise with the action `upgrade`, the leader last */
-    COURSE_MIXED,     /* that for all nodes but the leader, and then COURSE_LASTING */
+enum survey_sequence {
+    SEQUENCE_FAILOVER,  /* the repair, if there is any, follows the failover */
+    SEQUENCE_EACH_LINK, /* likewise, with a row for each link of harness/survey/survey_links.h */
+    SEQUENCE_RESTART,   /* the repair follows as soon as the targets have stopped */
+    SEQUENCE_NO_FAULT,  /* likewise, after a long baseline */
+    SEQUENCE_ROLLING,   /* likewise for each node in turn, with a recovery after each */
+    SEQUENCE_UPGRADE,   /* likewise with the action `upgrade`, the leader last */
+    SEQUENCE_MIXED_VERSIONS, /* that for all nodes but the leader, and then SEQUENCE_FAILOVER */
 };
 
 /* Rows with a higher value start first. */
@@ -34,20 +34,20 @@ enum survey_priority {
 
 /* How the survey plays a fault. */
 struct fault_survey {
-    const char *legend; /* a whole sentence */
-    enum impact proof;  /* without any of this, the fault has touched nothing */
+    const char *legend;          /* a whole sentence */
+    enum impact expected_impact; /* without any of this, the fault has touched nothing */
     enum survey_scope scope;
-    enum survey_course course;
+    enum survey_sequence sequence;
     enum survey_priority priority;
-    const char *target; /* NULL: the leader */
-    const char *step;   /* of a clock */
-    bool is_total;      /* nothing can ride it out, so its row has no failover phase */
-    bool moves_leader;  /* the same leader must not go on serving */
+    const char *target;   /* NULL: the leader */
+    const char *step;     /* of a clock */
+    bool is_total_outage; /* nothing can ride it out, so its row has no failover phase */
+    bool moves_leader;    /* the same leader must not go on serving */
 };
 
 /* Returns whether the row needs the action `upgrade`. */
 static inline bool survey_upgrades(const struct fault_survey *self) {
-    return self->course == COURSE_UPGRADE || self->course == COURSE_MIXED;
+    return self->sequence == SEQUENCE_UPGRADE || self->sequence == SEQUENCE_MIXED_VERSIONS;
 }
 
-extern const struct fault_form sandbox_faults[];
+extern const struct fault_template sandbox_faults[];

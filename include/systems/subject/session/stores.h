@@ -10,10 +10,10 @@
 #include "systems/subject/trace/setup.h"
 
 /* The defaults of -n and --lease. */
-#define SERVICE_COPIES SYSTEM_NODES
+#define SERVICE_INSTANCES SYSTEM_NODES
 #define SERVICE_LEASE_US (10 * US_PER_S)
 
-struct system_file;
+struct adapter_file;
 
 /* Checks that a service has its command, its store and its patterns.  ERR_USAGE. */
 enum err stores_check_options(struct settings *settings, struct err_info *info);
@@ -21,17 +21,17 @@ enum err stores_check_options(struct settings *settings, struct err_info *info);
 enum err stores_check_patterns(struct system_setup *setup, struct err_info *info);
 
 /* Finds the file that --store names.  ERR_USAGE. */
-enum err stores_find(const char *command, struct system_file *out, struct err_info *info);
+enum err stores_find(const char *command, struct adapter_file *out, struct err_info *info);
 
 /* Returns how many copies of the service run.  Call it before stores_add_nodes(). */
-uint8_t stores_count_copies(const struct settings *settings);
+uint8_t stores_count_instances(const struct settings *settings);
 /* Decides how many copies and nodes of the store there are, and makes settings->nodes their sum.
  * ERR_USAGE. */
-enum err stores_add_nodes(const struct system_file *file, struct settings *settings,
+enum err stores_add_nodes(const struct adapter_file *file, struct settings *settings,
                           struct err_info *info);
 
 /* The stores that people are told of first, in that order; NULL ends the list. */
-extern const char *const stores_usual[];
+extern const char *const stores_common[];
 
 /* Adds the installed version of one of these, or "not installed", to `version`, the command that
  * installs it to `install`, and the names of the variables that a service gets to `variables`. */

@@ -21,11 +21,11 @@
 
 /* Do these commands stand for a real system or a service, rather than for a program that speaks the
  * node protocol? */
-bool systems_meant(const struct programs *programs);
+bool systems_match(const struct programs *programs);
 /* Runs the file of the system, or of a service's store, to fill in nodes, timers, version and
  * clients. ERR_USAGE: it is not installed, or does not suit the settings; *blamed may then be set
  * to the setting that is at fault. */
-enum err systems_complete(struct settings *settings, enum setting *blamed, struct err_info *info);
+enum err systems_complete(struct settings *settings, enum setting *culprit, struct err_info *info);
 
 /* Lets the system's file check the options of each node, without starting a cluster.  *are_checked
  * is false if the file has no verb for that, or if this machine cannot run it.  ERR_USAGE. */

@@ -41,7 +41,7 @@ bool action_is_listed(const char *list, const char *name);
 /* Returns the action that a list such as "wipe=replace kill=rejoin" has for a fault, or "". */
 struct short_text action_for_fault(const char *list, const char *fault);
 /* Returns the action that a command calls in a real system, or NULL.  It lasts as the command. */
-const char *action_of(const struct command *command);
+const char *command_action(const struct command *command);
 
 static inline bool action_restarts_node(const char *name) {
     return text_equal(name, VERB_UPGRADE) || text_equal(name, VERB_DOWNGRADE);
@@ -61,7 +61,7 @@ static inline enum component action_component(const struct event *event) {
 }
 
 /* Is it bad news of an action or a component?  The verdict repeats the last as a warning. */
-bool action_went_wrong(const struct event *event);
+bool action_has_failed(const struct event *event);
 /* Writes such an event in words: "`rejoin` on A fails with status 1: no primary". */
 void action_describe_event(const struct event *event, struct text *out);
 
@@ -69,7 +69,8 @@ void action_describe_event(const struct event *event, struct text *out);
  * that could not run, or whose node went down, has ended but neither succeeded nor failed. */
 struct last_call {
     struct node_set nodes, ended, succeeded, failed;
-    char news[EVENT_TEXT_BYTES]; /* an end in words: one that is no success, if there is any */
+    char result_text[EVENT_TEXT_BYTES]; /* an end in words: one that is no success, if there is any
+                                         */
 };
 
 /* Takes any event. */

@@ -26,7 +26,7 @@ enum app_condition {
     APP_NO_BASELINE, /* it had too few samples, so nothing is checked */
     APP_UNSTEADY,    /* it has left its baseline before any fault; likewise */
     APP_RECOVERED,
-    APP_OBSERVED, /* it is served, but has yet to show that it is back at its baseline */
+    APP_RECOVERING, /* it is served, but has yet to show that it is back at its baseline */
     APP_STOPPED,
     APP_DEGRADED,
 };
@@ -43,21 +43,21 @@ struct app_evidence {
 struct app_outage {
     int64_t from_us, until_us;
     int64_t length_us;       /* without the times between in which it did well */
-    int64_t behind_us;       /* for how long the cluster has served since from_us */
+    int64_t lag_us;          /* for how long the cluster has served since from_us */
     int64_t cluster_down_us; /* the cluster's own longest outage meanwhile */
-    bool is_overdue;         /* behind_us has reached the limit */
+    bool is_overdue;         /* lag_us has reached the limit */
 
     enum app_symptom symptom;
-    uint8_t silent_source;   /* for APP_SYMPTOM_SILENT */
-    uint32_t gaps;           /* that were too long */
-    int64_t gap_us;          /* the longest after the first */
-    struct app_window tally; /* since its first gap ended, or since it was degraded */
+    uint8_t silent_source;    /* for APP_SYMPTOM_SILENT */
+    uint32_t gaps;            /* that were too long */
+    int64_t gap_us;           /* the longest after the first */
+    struct app_window totals; /* since its first gap ended, or since it was degraded */
     struct app_evidence evidence;
 };
 
 /* Part of the state; all zero without an application. */
 struct app {
-    bool exists, has_jobs;
+    bool is_present, has_jobs;
     uint8_t processes;
     int64_t limit_us;        /* how long it may stay behind the cluster */
     int64_t max_downtime_us; /* or 0 */
@@ -66,8 +66,8 @@ struct app {
 
     int64_t served_us, cluster_served_us; /* the last times */
     int64_t worked_us[APP_SOURCES];       /* likewise */
-    struct app_evidence seen;             /* the latest */
-    struct node_set have_led;
+    struct app_evidence evidence;         /* the latest */
+    struct node_set past_leaders;
 
     /* Each change of the cluster asks for new evidence. */
     struct node_set leaders, leaders_before_fault;
@@ -81,8 +81,8 @@ struct app {
     struct app_window bad;    /* … as far as they are not yet downtime */
 
     bool has_outage; /* `last` goes on */
-    int64_t behind_us;
-    struct app_window tally;
+    int64_t lag_us;
+    struct app_window totals;
     struct app_outage last;
     struct app_outage worst; /* the first that was overdue, or else the longest */
     int64_t downtime_us;

@@ -37,7 +37,7 @@ struct app_baseline {
     int64_t idle_us;                        /* --set idle, or 0 */
     struct app_samples all;                 /* since the last source began to work */
     struct app_samples source[APP_SOURCES]; /* for a process, a line of --begins counts, too */
-    struct app_window open;
+    struct app_window current;
     struct app_window window[APP_WINDOWS]; /* the latest complete ones, oldest first */
     uint64_t window_count;
 };

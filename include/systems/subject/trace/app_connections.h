@@ -19,7 +19,7 @@ struct app_connections {
     struct node_set idle;       /* … on which nothing has flowed lately, or is outstanding */
     struct node_set in_use;     /* … on which requests and answers have flowed lately */
     struct node_set connecting; /* it has lately tried to open a connection */
-    struct node_set answering;  /* it has lately received data, on any connection */
+    struct node_set responding; /* it has lately received data, on any connection */
     struct node_set kept_by_proxy; /* a proxy node holds such an older connection for it */
     bool has_one_address;          /* it has only ever contacted one IP address and port */
 };
@@ -38,8 +38,8 @@ enum connection_symptom {
 struct app_finding {
     uint8_t node;
     bool is_old_primary;
-    bool is_silent;  /* no data came from it when the symptom was last seen */
-    int64_t seen_us; /* for how long, in all.  BLOCKED: the longest wait of one connection */
+    bool is_silent;      /* no data came from it when the symptom was last seen */
+    int64_t duration_us; /* for how long, in all.  BLOCKED: the longest wait of one connection */
 };
 
 /* What was seen during one outage.  It begins all zero. */
@@ -62,12 +62,13 @@ struct app_cluster_view {
 
 /* Adds the snapshot of now_us, which must not be before the last one.  The caller sets
  * `intermediary`. */
-void app_connections_add(struct app_connection_history *self, const struct app_connections *seen,
-                         struct app_cluster_view cluster, int64_t now_us);
+void app_connections_add(struct app_connection_history *self,
+                         const struct app_connections *snapshot, struct app_cluster_view cluster,
+                         int64_t now_us);
 
 /* Takes from a snapshot after the outage only whether its idle connection has been closed. */
-void app_connections_follow_up(struct app_connection_history *self,
-                               const struct app_connections *seen, int64_t now_us);
+void app_connections_note_close(struct app_connection_history *self,
+                                const struct app_connections *snapshot, int64_t now_us);
 
 /* Did this symptom last for at least half of the outage?  Only then does it justify advice.  IN_USE
  * and RETRIES may share that half: an old primary is first silent, and then back as a replica. */

@@ -33,19 +33,19 @@ enum { ACTION_NAME_BYTES = 24 };
 
 /* Which lines of the logs `search-log` reads. */
 enum search_span {
-    SEARCH_ONWARD, /* from the last command on, until the text is found */
-    SEARCH_SO_FAR, /* from the start until now */
-    SEARCH_LATELY, /* from the last command until now */
+    SEARCH_ONWARD,        /* from the last command on, until the text is found */
+    SEARCH_SO_FAR,        /* from the start until now */
+    SEARCH_SINCE_COMMAND, /* from the last command until now */
 };
 
 struct system_command {
-    struct packet_filter filter;    /* BLOCK UNBLOCK */
-    char action[ACTION_NAME_BYTES]; /* CALL: its name */
-    char sought[SOUGHT_BYTES];      /* SEARCH_LOG: a part of a line */
-    uint8_t search_span;            /* SEARCH_LOG: enum search_span */
+    struct packet_filter filter;         /* BLOCK UNBLOCK */
+    char action[ACTION_NAME_BYTES];      /* CALL: its name */
+    char search_text[SEARCH_TEXT_BYTES]; /* SEARCH_LOG: a part of a line */
+    uint8_t search_span;                 /* SEARCH_LOG: enum search_span */
 };
-OWN_FITS(struct system_command, struct command);
-#define system_command(command) OWN_DATA(struct system_command, command)
+PRIVATE_DATA_FITS(struct system_command, struct command);
+#define system_command(command) PRIVATE_DATA(struct system_command, command)
 
 /* Returns which of these a command is. */
 enum system_command_kind system_command_kind(const struct command *command);
@@ -72,7 +72,7 @@ static inline bool command_pauses_component(const struct command *command) {
     return kind == SYSTEM_COMMAND_PAUSE_MANAGER || kind == SYSTEM_COMMAND_PAUSE_SERVER;
 }
 /* Does it do any of that? */
-static inline bool command_strikes_component(const struct command *command) {
+static inline bool command_targets_component(const struct command *command) {
     return command_ends_component(command) || command_pauses_component(command);
 }
 /* Returns the component that such a command strikes. */

@@ -24,13 +24,13 @@ enum component_change {
 };
 
 /* Its word in sentences, which is also its key in a file's head and the verb that starts it. */
-static inline const char *component_word(enum component component) {
+static inline const char *component_name(enum component component) {
     return component == COMPONENT_MANAGER ? "manager" : "server";
 }
 
 /* Returns the status of a component after such a change. */
-static inline enum component_status component_after(enum component_status before,
-                                                    enum component_change change) {
+static inline enum component_status component_status_after(enum component_status before,
+                                                           enum component_change change) {
     if (change == COMPONENT_KILLED || change == COMPONENT_EXITED || change == COMPONENT_STOPPED)
         return COMPONENT_IS_DOWN;
     if (change == COMPONENT_STARTED || change == COMPONENT_RESUMED)

@@ -27,7 +27,7 @@ bool node_lines_add(char *lines, size_t bytes, struct node_set nodes, const char
 
 /* Returns the nodes of a value of --config such as "B,C:FILE", and advances *argument to FILE.
  * Returns the empty set if it has no such scope. */
-struct node_set config_take_scope(const char **argument);
+struct node_set config_parse_scope(const char **argument);
 
 struct config_assignment {
     char files[PROGRAM_BYTES + 512]; /* node lines: the name of each file */
@@ -44,7 +44,7 @@ struct config_assignment {
 /* ---- changes, which are known before the run ---- */
 
 enum change_kind { CHANGE_REPLACED, CHANGE_LEFT_OUT, CHANGE_KINDS };
-enum { CHANGES_BYTES = 2560, CHANGE_WORD_BYTES = 256 };
+enum { CHANGES_BYTES = 2560, CHANGE_FIELD_BYTES = 256 };
 
 struct config_changes {
     /* A line for each reason and file: these two and the names of the settings, with tabs between.
@@ -55,7 +55,7 @@ struct config_changes {
 
 /* One of these lines. */
 struct change_group {
-    char reason[CHANGE_WORD_BYTES], file[CHANGE_WORD_BYTES];
+    char reason[CHANGE_FIELD_BYTES], file[CHANGE_FIELD_BYTES];
     const char *names; /* borrowed; those that change_group_next_name() has yet to give */
 };
 
@@ -64,18 +64,18 @@ void config_changes_add(struct config_changes *self, enum change_kind kind, cons
 /* Reads the line at *at, and moves on.  Returns false at the end. */
 bool config_changes_next(const char **at, struct change_group *out);
 /* Takes the next name of a group.  Returns false if there is none. */
-bool change_group_next_name(struct change_group *self, char name[CHANGE_WORD_BYTES]);
+bool change_group_next_name(struct change_group *self, char name[CHANGE_FIELD_BYTES]);
 
 /* ---- versions and settings, which each node is asked for ---- */
 
 enum setting_source {
-    SOURCE_READ,       /* the running server has reported it */
-    SOURCE_GIVEN,      /* the server does not report it, but was started with it */
+    SOURCE_REPORTED,   /* the running server has reported it */
+    SOURCE_CONFIGURED, /* the server does not report it, but was started with it */
     SOURCE_OVERRIDDEN, /* the server was started with it, but reports another value */
     SOURCE_DERIVED,    /* only SETTING_FAILOVER_NAME, which follows from the others */
     SETTING_SOURCES
 };
-extern const char *const setting_source_words[SETTING_SOURCES];
+extern const char *const setting_source_names[SETTING_SOURCES];
 #define SETTING_FAILOVER_NAME "failover"
 
 /* Initialize it with zeroes. */

@@ -16,7 +16,7 @@ enum system_event_kind {
     SYSTEM_EVENT_READ,
     SYSTEM_EVENT_SERVED,
     SYSTEM_EVENT_STALE,
-    SYSTEM_EVENT_LACKS,
+    SYSTEM_EVENT_MISSING_WRITES,
     SYSTEM_EVENT_REPEATED,
     SYSTEM_EVENT_COMPARED,
     SYSTEM_EVENT_SERVER_EXIT,
@@ -34,7 +34,7 @@ enum system_event_kind {
     SYSTEM_EVENT_VERSION,
     SYSTEM_EVENT_WORK,
     SYSTEM_EVENT_EXIT,
-    SYSTEM_EVENT_UNANSWERED,
+    SYSTEM_EVENT_STORE_WAIT,
     SYSTEM_EVENT_APP_SERVED,
     SYSTEM_EVENT_APP_ERROR,
     SYSTEM_EVENT_APP_STATUS,
@@ -48,7 +48,7 @@ extern const struct event_info system_events[SYSTEM_EVENT_NONE + 1];
 enum work_kind { WORK_PIECE, WORK_BEGINS, WORK_ENDS };
 
 /* What had become of the job of such a line before. */
-enum job_past { JOB_NEW, JOB_BEGUN, JOB_FINISHED, JOB_REPEATED };
+enum job_status { JOB_NEW, JOB_BEGUN, JOB_FINISHED, JOB_REPEATED };
 
 /* What a SYSTEM_EVENT_ACTION says.  Each BEGAN is followed by DONE, FAILED, TIMED_OUT or
  * INTERRUPTED. */
@@ -66,7 +66,7 @@ enum action_stage {
 /* What a SYSTEM_EVENT_FENCE does to its node.  STOP and START follow, as far as it changes
  * anything. */
 enum fence_action { FENCE_OFF, FENCE_REBOOT, FENCE_ON, FENCE_ACTION_COUNT };
-extern const char *const fence_action_words[FENCE_ACTION_COUNT];
+extern const char *const fence_action_names[FENCE_ACTION_COUNT];
 
 /* The comment at each member begins with the kinds that have it.  They also use these members of
  * struct event:
@@ -75,18 +75,18 @@ extern const char *const fence_action_words[FENCE_ACTION_COUNT];
  *   the span  ACKNOWLEDGED LOST LACKS SERVED: from the first write to the last.  UNANSWERED: it
  *             ends at t_us.  STALE: the whole stretch so far, of which these reads are the latest
  *   ended     UNANSWERED: the wait is over
- *   own_text  EXEC: what runs, as a shell would take it.  WORK APP_JOB: a struct work_line.
+ *   custom_text  EXEC: what runs, as a shell would take it.  WORK APP_JOB: a struct work_line.
  *             EXIT ACTION
  *             MANAGER SERVER: its last words, or the reason.  SEARCHED: the line that was found.
  *             SETTING: NAME=VALUE.  VERSION: such as "Redis 7.0.15".  COMPARED: why it failed.
  *             SERVER_EXIT: a line of its log.  LOG: a struct logged_line.
  *             APP_EXIT CLIENT_EXIT: its last words.  APP_STATUS: a struct app_status
- *   own_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name.
+ *   custom_name  WORK: the lock, which is what the group `lock` has matched.  ACTION: its name.
  *             APP_STATUS: a pooler among its processes.  LOG: the file of rules that matched
  */
 struct system_event {
     union {
-        int64_t asked_us;         /* SERVED, unless lost: when its last write was asked for */
+        int64_t requested_us;     /* SERVED, unless lost: when its last write was asked for */
         int64_t checked_until_us; /* READ: the writes up to then were checked */
         int64_t printed_us;       /* WORK EXIT APP_*: when it happened, shortly before t_us */
         uint32_t action_status;   /* ACTION MANAGER SERVER: as a shell reports an exit */
@@ -130,16 +130,16 @@ struct system_event {
         uint8_t component_change;  /* MANAGER SERVER: enum component_change */
     };
     union {
-        bool by_leader;   /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
-        uint8_t job_past; /* WORK APP_JOB: enum job_past */
+        bool by_leader; /* ACKNOWLEDGED LOST: `node` was the leader, not just the client's node */
+        uint8_t job_status; /* WORK APP_JOB: enum job_status */
     };
 };
-OWN_FITS(struct system_event, struct event);
-#define system_event(event) OWN_DATA(struct system_event, event)
+PRIVATE_DATA_FITS(struct system_event, struct event);
+#define system_event(event) PRIVATE_DATA(struct system_event, event)
 
 enum { WORK_TEXT_BYTES = 160, WORK_JOB_BYTES = 56 };
 
-/* The own_text of a SYSTEM_EVENT_WORK.  A group that has matched nothing is "".  A value that
+/* The custom_text of a SYSTEM_EVENT_WORK.  A group that has matched nothing is "".  A value that
  * cannot be kept as it is ends with a hash of the whole, so different values stay different. */
 struct work_line {
     char text[WORK_TEXT_BYTES]; /* how the line begins */
@@ -148,11 +148,12 @@ struct work_line {
 };
 _Static_assert(sizeof(struct work_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
 #define work_line(event)                                                                           \
-    ((__typeof__(OWN_POINTER(struct work_line, (event)->own)))(event)->own_text)
+    ((__typeof__(PRIVATE_DATA_POINTER(struct work_line, (event)->private_data)))(event)            \
+         ->custom_text)
 
 enum { APP_LINE_BYTES = 160 };
 
-/* The own_text of a SYSTEM_EVENT_APP_STATUS.  Both texts are untrusted, and may be "". */
+/* The custom_text of a SYSTEM_EVENT_APP_STATUS.  Both texts are untrusted, and may be "". */
 struct app_status {
     char error[APP_LINE_BYTES];      /* a line that keeps coming */
     char oldest_job[WORK_JOB_BYTES]; /* of those that have begun and not ended */
@@ -160,22 +161,24 @@ struct app_status {
 };
 _Static_assert(sizeof(struct app_status) <= EVENT_TEXT_BYTES, "it lies in own_text");
 #define app_status(event)                                                                          \
-    ((__typeof__(OWN_POINTER(struct app_status, (event)->own)))(event)->own_text)
+    ((__typeof__(PRIVATE_DATA_POINTER(struct app_status, (event)->private_data)))(event)           \
+         ->custom_text)
 
-/* The own_text of a SYSTEM_EVENT_LOG, as in struct line_match. */
+/* The custom_text of a SYSTEM_EVENT_LOG, as in struct line_match. */
 struct logged_line {
     char text[MATCHED_TEXT_BYTES];
     char problem[PROBLEM_NAME_BYTES];
 };
 _Static_assert(sizeof(struct logged_line) <= EVENT_TEXT_BYTES, "it lies in own_text");
 #define logged_line(event)                                                                         \
-    ((__typeof__(OWN_POINTER(struct logged_line, (event)->own)))(event)->own_text)
+    ((__typeof__(PRIVATE_DATA_POINTER(struct logged_line, (event)->private_data)))(event)          \
+         ->custom_text)
 
 /* Returns which of these an event of such a run is. */
 static inline enum system_event_kind system_event_kind(const struct event *event) {
-    if (event->kind != EVENT_OWN)
+    if (event->kind != EVENT_CUSTOM)
         return SYSTEM_EVENT_NONE;
-    return (enum system_event_kind)(event->own_info - system_events);
+    return (enum system_event_kind)(event->custom_info - system_events);
 }
 
 /* Sets *out to an event of this kind whose other members are zero. */

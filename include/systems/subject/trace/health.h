@@ -77,11 +77,11 @@ struct command health_compare_command(void);
 /* Can a member with this role hold data?  A witness or a spare cannot. */
 bool health_role_holds_data(const char *role);
 
-/* Returns the nodes of `who` whose role is not ready, or whose server or manager does not run. */
-struct node_set health_unready(const struct state *state, struct node_set who, int64_t now_us);
-/* Returns the nodes of `who` that are not healthy.  Only a comparison that was requested at or
+/* Returns the nodes of `nodes` whose role is not ready, or whose server or manager does not run. */
+struct node_set health_unready(const struct state *state, struct node_set nodes, int64_t now_us);
+/* Returns the nodes of `nodes` that are not healthy.  Only a comparison that was requested at or
  * after since_us counts. */
-struct node_set health_unhealthy(const struct state *state, struct node_set who, int64_t since_us,
+struct node_set health_unhealthy(const struct state *state, struct node_set nodes, int64_t since_us,
                                  int64_t now_us);
 
 /* Returns a pointer into the state. */

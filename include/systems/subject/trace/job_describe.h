@@ -14,6 +14,6 @@ struct job_id job_skip_first(const struct job_skip *self);
 /* Writes a line for each repeated job and each skip, up to a few of either. */
 void jobs_describe(const struct jobs *self, struct text *out);
 /* Writes in whole sentences how many jobs were checked. */
-void jobs_describe_measure(const struct jobs *self, struct text *out);
+void jobs_describe_method(const struct jobs *self, struct text *out);
 /* Writes in whole sentences what the patterns and options keep from being seen, if anything. */
 void jobs_describe_caveat(const struct jobs *self, const struct work *work, struct text *out);

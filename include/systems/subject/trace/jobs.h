@@ -39,22 +39,22 @@ struct job_skip {
     struct job_id job; /* the last one before these periods, or the unfinished one */
     uint8_t node;      /* the copy that ran that job */
     uint8_t lock;
-    uint8_t excuse;         /* enum excuse_kind */
-    bool goes_on;           /* no job has begun since these periods */
-    bool may_run;           /* the unfinished job has only outlasted a later one */
-    uint32_t failure;       /* numbers those that have failed the run, from 1; else 0 */
-    int64_t periods;        /* 0: it is an unfinished job */
-    int64_t count;          /* of the jobs that have not been caught up */
-    int64_t from_us;        /* when the first was due, or the unfinished job was left */
-    int64_t deadline_us;    /* for catching up */
-    struct job_stamp stamp; /* of the first */
+    uint8_t exemption;              /* enum exemption_kind */
+    bool is_ongoing;                /* no job has begun since these periods */
+    bool may_run;                   /* the unfinished job has only outlasted a later one */
+    uint32_t failure_number;        /* numbers those that have failed the run, from 1; else 0 */
+    int64_t periods;                /* 0: it is an unfinished job */
+    int64_t count;                  /* of the jobs that have not been caught up */
+    int64_t from_us;                /* when the first was due, or the unfinished job was left */
+    int64_t deadline_us;            /* for catching up */
+    struct job_timestamp timestamp; /* of the first */
 };
 
 struct job_schedule {
-    struct job_id last;     /* the job that was begun last */
-    int64_t last_us;        /* and when */
-    int64_t due_us;         /* of the next job; TIME_NEVER before the first */
-    struct job_stamp stamp; /* that the next job should have */
+    struct job_id last;             /* the job that was begun last */
+    int64_t last_us;                /* and when */
+    int64_t due_us;                 /* of the next job; TIME_NEVER before the first */
+    struct job_timestamp timestamp; /* that the next job should have */
     struct job_holder holder;
 };
 
@@ -71,7 +71,7 @@ struct jobs {
     int64_t unlisted; /* missed periods that lacked room below; they count with the next failure */
     int skip_count;
     struct job_skip skip[JOB_SKIPS_MAX]; /* the latest, oldest first */
-    uint32_t doubts;                     /* of struct open_jobs, as far as they are taken in */
+    uint32_t last_suspect_number;        /* of struct open_jobs, as far as they are taken in */
     struct job_faults faults;
     struct job_schedule schedule[WORK_LOCKS_MAX];
 };
@@ -81,20 +81,20 @@ void jobs_init(struct jobs *self, const struct trace_header *header);
 /* Takes the next event, right after the state's work has. */
 void jobs_event(struct jobs *self, const struct state *state, const struct event *event);
 /* Takes an event again that may have changed a node or a link, once the whole state has it. */
-void jobs_follow_faults(struct jobs *self, const struct state *state, const struct event *event);
+void jobs_update_faults(struct jobs *self, const struct state *state, const struct event *event);
 
 /* Returns the jobs as they are at now_us if no event comes until then. */
 struct jobs jobs_at(const struct jobs *self, int64_t now_us);
 /* Returns when time alone can next change them, or TIME_NEVER. */
 int64_t jobs_next_change_us(const struct jobs *self);
-/* Returns until when a run must go on to decide on the jobs that were due by asked_us, or
+/* Returns until when a run must go on to decide on the jobs that were due by planned_end_us, or
  * TIME_PAST.  Ask again after each event. */
-int64_t jobs_open_us(const struct jobs *self, int64_t asked_us);
+int64_t jobs_pending_until_us(const struct jobs *self, int64_t planned_end_us);
 
 /* Does the event finish a job for the second time?  If so, this sets *out. */
 bool job_is_repeated(const struct event *event, struct job_repeat *out);
 
 /* Is it among the skipped jobs?  Otherwise it has no excuse, but may still be caught up. */
 static inline bool job_skip_counts(const struct job_skip *self) {
-    return self->failure > 0 || self->excuse != EXCUSE_NONE;
+    return self->failure_number > 0 || self->exemption != EXEMPTION_NONE;
 }

@@ -15,7 +15,7 @@
 #include "core/trace/state.h"
 #include "logs/live/line_matcher.h"
 
-enum { QUOTES_SHOWN_MAX = 3, QUOTES_KEPT_MAX = 12, QUOTE_KEYS_MAX = 48 };
+enum { QUOTES_SHOWN_MAX = 3, QUOTES_STORED_MAX = 12, QUOTE_KEYS_MAX = 48 };
 
 /* For JSON. */
 extern const char *const match_class_names[MATCH_CLASS_COUNT];
@@ -25,7 +25,7 @@ struct log_quote {
     int64_t first_us;
     uint32_t key, min_count; /* as in struct line_match */
     uint32_t count;          /* on `node`, in the phases that failed */
-    uint32_t unchecked;      /* likewise since the last failure, in the current phase */
+    uint32_t pending_count;  /* likewise since the last failure, in the current phase */
     uint8_t node;            /* the first that logged it */
     struct node_set others;  /* that logged it too */
     enum match_class class;
@@ -49,15 +49,15 @@ struct quote_keys {
 /* Part of the state.  It begins as zeroes. */
 struct log_quotes {
     enum { QUOTES_START_UP, QUOTES_BASELINE, QUOTES_FAULTS } phase;
-    bool has_checked;        /* since the phase began */
-    bool has_failed;         /* some check has failed or stayed undecided */
-    bool had_no_store;       /* the store of a service had no leader at such a time */
-    bool was_cut;            /* a link has had a fault */
-    struct node_set stopped; /* these were down or paused at some time, in whole or in part */
+    bool has_checked;           /* since the phase began */
+    bool has_failed;            /* some check has failed or stayed undecided */
+    bool was_store_unavailable; /* the store of a service had no leader at such a time */
+    bool was_cut;               /* a link has had a fault */
+    struct node_set stopped;    /* these were down or paused at some time, in whole or in part */
     struct quote_keys start_up, baseline;
 
     int count;
-    struct log_quote quote[QUOTES_KEPT_MAX];
+    struct log_quote quote[QUOTES_STORED_MAX];
     struct quoted_exit exit[NODES_MAX];
 };
 

@@ -13,7 +13,7 @@
 #include "core/trace/event.h"
 
 enum search_result {
-    SEARCH_OPEN,       /* there is no answer yet; no event has this */
+    SEARCH_PENDING,    /* there is no answer yet; no event has this */
     SEARCH_FOUND,      /* the event has the node and the line */
     SEARCH_ABSENT,     /* not with SEARCH_ONWARD: no line has the text */
     SEARCH_INCOMPLETE, /* likewise, but a part of that node's log could not be read */
@@ -23,7 +23,7 @@ enum search_result {
 /* Begin with zeroes. */
 struct log_search {
     uint64_t number; /* from 1; 0: there has been none */
-    char sought[SOUGHT_BYTES];
+    char search_text[SEARCH_TEXT_BYTES];
     enum search_result result;
     uint8_t node;
     char line[EVENT_TEXT_BYTES];
@@ -32,7 +32,7 @@ struct log_search {
 /* Takes the command `search-log`. */
 void log_search_begin(struct log_search *self, const struct command *command);
 /* Takes a SYSTEM_EVENT_SEARCHED. */
-void log_search_answer(struct log_search *self, const struct event *event);
+void log_search_set_result(struct log_search *self, const struct event *event);
 /* Writes the result: "B has logged: +sdown master main". */
 void log_search_describe(const struct log_search *self, struct text *out);
 /* The same for a SYSTEM_EVENT_SEARCHED. */

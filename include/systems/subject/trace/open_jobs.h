@@ -12,15 +12,16 @@ enum { OPEN_JOBS_MAX = 32 };
 
 struct open_job {
     char name[WORK_JOB_BYTES];
-    int64_t broken_us; /* when it was broken off; TIME_NEVER: it runs */
-    bool is_overtaken; /* its copy has finished a later one, and may have given this one up */
-    bool is_done;      /* another run of it was finished */
-    uint32_t doubt;    /* numbers those that were broken off or outlasted a later one; else 0 */
+    int64_t aborted_us; /* when it was broken off; TIME_NEVER: it runs */
+    bool is_overtaken;  /* its copy has finished a later one, and may have given this one up */
+    bool is_done;       /* another run of it was finished */
+    uint32_t
+        suspect_number; /* numbers those that were broken off or outlasted a later one; else 0 */
     uint8_t lock, node;
 };
 
 struct open_jobs {
-    uint32_t doubts; /* the highest number so far */
+    uint32_t last_suspect_number; /* the highest number so far */
     int count;
     struct open_job job[OPEN_JOBS_MAX]; /* oldest first; beyond that, the oldest is forgotten */
 };
@@ -30,10 +31,10 @@ void open_jobs_begin(struct open_jobs *self, uint8_t lock, const struct event *e
 /* It finishes one, which it need not have begun. */
 void open_jobs_finish(struct open_jobs *self, uint8_t lock, uint8_t node, const char *name);
 /* It breaks off all that it runs under the lock. */
-void open_jobs_break(struct open_jobs *self, uint8_t lock, uint8_t node, int64_t t_us);
+void open_jobs_abort(struct open_jobs *self, uint8_t lock, uint8_t node, int64_t t_us);
 
 /* Does the copy run a job under the lock that is not overtaken? */
-bool open_jobs_occupy(const struct open_jobs *self, uint8_t lock, uint8_t node);
+bool open_jobs_is_busy(const struct open_jobs *self, uint8_t lock, uint8_t node);
 /* Returns those of the copies that run the same such job as another of them. */
-struct node_set open_jobs_rivals(const struct open_jobs *self, uint8_t lock,
-                                 struct node_set copies);
+struct node_set open_jobs_overlapping(const struct open_jobs *self, uint8_t lock,
+                                      struct node_set instances);

@@ -23,11 +23,11 @@ enum packet_match {
 enum block_direction { BLOCK_INBOUND, BLOCK_OUTBOUND, BLOCK_BOTH_WAYS };
 
 struct packet_filter {
-    uint16_t port;     /* of MATCH_PORT, else 0 */
-    uint8_t match;     /* enum packet_match */
-    uint8_t direction; /* enum block_direction */
-    bool rejects;      /* a TCP packet is answered with RST */
-    bool with_outside; /* the outside client is among the peers */
+    uint16_t port;      /* of MATCH_PORT, else 0 */
+    uint8_t match;      /* enum packet_match */
+    uint8_t direction;  /* enum block_direction */
+    bool rejects;       /* a TCP packet is answered with RST */
+    bool with_external; /* the outside client is among the peers */
 };
 
 struct command;
@@ -36,8 +36,8 @@ struct text;
 struct unresolved;
 
 /* Read and write what follows the nodes of `block` and `unblock`. */
-bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *open);
-void packet_filter_print(const struct command *command, const struct unresolved *open,
+bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *unresolved);
+void packet_filter_print(const struct command *command, const struct unresolved *unresolved,
                          struct text *out);
 /* Writes it as the subject of a sentence: "port 2380", "inbound VRRP with B". */
 void packet_filter_describe(const struct command *command, struct text *out);

@@ -28,11 +28,11 @@ enum rules_change { RULES_UNCHANGED, RULES_CHANGED, RULES_FULL };
 /* Adds or removes the rule of a command, or removes all for a `heal` without names. */
 enum rules_change packet_rules_command(struct packet_rules *self, const struct command *command);
 
-/* Has `node` this rule for its packets from or to `peer`?  Either may be CLIENT_OUTSIDE. */
+/* Has `node` this rule for its packets from or to `peer`?  Either may be CLIENT_EXTERNAL. */
 bool packet_rule_covers(const struct packet_rule *self, uint8_t node, uint8_t peer);
 /* Has either of the two any rule about the other? */
-bool packet_rules_lie_between(const struct packet_rules *self, uint8_t one, uint8_t other);
+bool packet_rules_exist_between(const struct packet_rules *self, uint8_t one, uint8_t other);
 /* Returns the nodes that have a rule. */
 struct node_set packet_rules_nodes(const struct packet_rules *self);
 /* Returns those with a rule against all packets of all these peers. */
-struct node_set packet_rules_closed_to(const struct packet_rules *self, struct node_set peers);
+struct node_set packet_rules_blocking_all(const struct packet_rules *self, struct node_set peers);

@@ -13,30 +13,30 @@
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/component.h"
 
-enum { PATTERN_BYTES = 200, REMEDY_BYTES = 256, LOG_FOLDER_BYTES = 512 };
+enum { PATTERN_BYTES = 200, ADAPTER_ADVICE_BYTES = 256, LOG_FOLDER_BYTES = 512 };
 enum { APP_PROCESSES_MAX = 8 }; /* how often --app may be given */
 #define STALE_ANY_US LIMIT_ZERO_US
 
 /* The failures for which a system's file can name a remedy. */
-enum remedy_case {
-    REMEDY_LOST_WRITES,
-    REMEDY_LOST_ON_RESTART, /* writes were lost although no other node took over */
-    REMEDY_SPLIT_BRAIN,
-    REMEDY_DOWNTIME,
+enum advice_topic {
+    ADVICE_LOST_WRITES,
+    ADVICE_LOST_ON_RESTART, /* writes were lost although no other node took over */
+    ADVICE_SPLIT_BRAIN,
+    ADVICE_DOWNTIME,
 
     /* These are whole sentences.  report/app_advice.c decides which the run has a reason for. */
-    REMEDY_APP_BLOCKED,     /* one connection of the application got no answer */
-    REMEDY_APP_OLD_PRIMARY, /* it kept using, or reconnecting to, a node that no longer leads */
-    REMEDY_APP_SILENT_NODE, /* it kept reconnecting to a node that does not answer */
-    REMEDY_APP_ONE_ADDRESS, /* follows either of the two above, if it never tried another address */
-    REMEDY_PROXY_SESSIONS,  /* the proxy node kept its connections to the old primary */
-    REMEDY_COUNT
+    ADVICE_APP_BLOCKED,     /* one connection of the application got no answer */
+    ADVICE_APP_OLD_PRIMARY, /* it kept using, or reconnecting to, a node that no longer leads */
+    ADVICE_APP_SILENT_NODE, /* it kept reconnecting to a node that does not answer */
+    ADVICE_APP_ONE_ADDRESS, /* follows either of the two above, if it never tried another address */
+    ADVICE_PROXY_SESSIONS,  /* the proxy node kept its connections to the old primary */
+    ADVICE_TOPIC_COUNT
 };
 
 /* How many acknowledged writes may be lost.  A store is held to it only if it is given. */
 struct loss_limit {
     int64_t count;
-    bool is_given;
+    bool is_specified;
 };
 
 /* The named groups that --works or --begins has. */
@@ -69,22 +69,22 @@ struct system_setup {
     char title[NAME_BYTES];           /* "Redis with Sentinel"; "" for the user's own system */
     char config_paths[PROGRAM_BYTES]; /* of --config as they were typed, one on each line */
     struct config_assignment assignment;
-    struct config_changes changes; /* to these files */
-    char timeouts[8];              /* "short", or "default" for the system's defaults */
-    bool has_slow_timeouts;        /* short ones would save much time; not in a trace */
-    bool counts_impacts;           /* see impact.h */
-    int64_t given_patience_us;     /* --set patience, which a trace otherwise lacks; or 0 */
+    struct config_changes changes;      /* to these files */
+    char timeouts[8];                   /* "short", or "default" for the system's defaults */
+    bool has_slow_timeouts;             /* short ones would save much time; not in a trace */
+    bool counts_impacts;                /* see impact.h */
+    int64_t configured_wait_timeout_us; /* --set patience, which a trace otherwise lacks; or 0 */
     bool is_failover_assumed; /* P is our default: neither the user nor the system has stated it */
-    int64_t stated_failover_us; /* the part of P that the system's file has stated, or 0 */
+    int64_t declared_failover_us; /* the part of P that the system's file has stated, or 0 */
     int64_t retry_us; /* the system waits this long after a failed attempt to fail over; or 0 */
 
     /* For a real system (assets/manual/systems.md), which may be the store of a service. */
-    bool has_clients;        /* each member has a client that writes */
-    bool has_outside_client; /* one more runs on a machine that is no member */
-    bool has_lookups;        /* all these clients also read, which shows stale reads */
-    bool compares_members;   /* its file has the verb `replica`, which sees these clients' writes */
+    bool has_clients;         /* each member has a client that writes */
+    bool has_external_client; /* one more runs on a machine that is no member */
+    bool has_lookups;         /* all these clients also read, which shows stale reads */
+    bool compares_members; /* its file has the verb `replica`, which sees these clients' writes */
     struct loss_limit max_lost;
-    bool has_users_client;                       /* the clients run the command of --client */
+    bool has_custom_client;                      /* the clients run the command of --client */
     char driver[NAME_BYTES];                     /* or else this: "redis-py 4.3.4"; "": unknown */
     int64_t driver_timeout_us;                   /* 0: unknown */
     bool stores_nothing;                         /* a write only shows that a client is served */
@@ -92,7 +92,7 @@ struct system_setup {
     char actions[ACTION_LIST_BYTES];             /* that its file offers: "resign rejoin", or "" */
     char component[COMPONENT_COUNT][NAME_BYTES]; /* a part of each one's command line, or "" */
     bool has_fencing;                            /* its nodes can switch each other off and on */
-    char remedy[REMEDY_COUNT][REMEDY_BYTES];     /* "see `appendonly`", or "" */
+    char advice[ADVICE_TOPIC_COUNT][ADAPTER_ADVICE_BYTES]; /* "see `appendonly`", or "" */
     struct failure_detector detector;
 
     /* Only with an application (assets/manual/applications.md), which has `works` and `idle_us`,
@@ -117,8 +117,8 @@ struct system_setup {
     /* Not in the trace; "" and 0 mean the system's own. */
     char store[PROGRAM_BYTES]; /* a service's: a name or a file with its options */
     char state[PROGRAM_BYTES], client[PROGRAM_BYTES]; /* for a shell */
-    bool tells_settings;                              /* its file has the verb `settings` */
-    char outside_client[4], lookup[4];                /* "yes" or "no" */
+    bool reports_settings;                            /* its file has the verb `settings` */
+    char external_client[4], lookup[4];               /* "yes" or "no" */
     int64_t failover_us;                              /* how long a failover takes, P */
     int64_t lease_us;                                 /* --lease of a service */
     bool movable_clocks; /* the members are traced, so that `clock` works; a scenario implies it */
@@ -132,10 +132,10 @@ struct system_setup {
     struct resources node_cost; /* from `# cost:`; all zero without that line */
     bool preempts;              /* a preferred node takes the leadership back when it returns */
 };
-OWN_FITS(struct system_setup, struct programs);
+PRIVATE_DATA_FITS(struct system_setup, struct programs);
 
 /* The setup in a struct programs, and in the header or the settings around one. */
-#define programs_setup(programs) OWN_DATA(struct system_setup, programs)
+#define programs_setup(programs) PRIVATE_DATA(struct system_setup, programs)
 #define system_setup(holder) programs_setup(&(holder)->programs)
 
 #define STORE_HINT "\nIf it takes a lock in a store, name that with --store."
@@ -147,13 +147,13 @@ bool programs_print_work(const struct programs *programs);
 /* Returns the number of --app commands.  It is 0 in a header that was read from a trace. */
 uint8_t setup_count_app_commands(const struct system_setup *setup);
 /* Is it the user's own system, which has no file that describes it? */
-bool header_is_own_system(const struct trace_header *header);
+bool header_is_custom_system(const struct trace_header *header);
 
 /* The nodes of a service's store; none for a real system. */
 struct node_set header_store(const struct trace_header *header);
 
 /* All other nodes: the copies of a service. */
-struct node_set header_copies(const struct trace_header *header);
+struct node_set header_instances(const struct trace_header *header);
 
 /* The nodes that run the system's file: all nodes of a real system, or the store of a service. */
 struct node_set header_system_nodes(const struct trace_header *header);
@@ -181,9 +181,9 @@ bool header_limits_losses(const struct trace_header *header);
 /* Does a file of --config configure the system's own servers, and not just its proxy? */
 bool setup_has_server_config(const struct system_setup *setup);
 /* Returns "short timeouts", "default timeouts", or words that say that --config has set them. */
-const char *setup_timeouts_words(const struct system_setup *setup);
+const char *setup_timeouts_text(const struct system_setup *setup);
 /* "the downtime was measured with redis-py 4.3.4 and a timeout of 1.0 s"; nothing if the client is
  * not known. */
-void header_add_client(const struct trace_header *header, struct text *out);
+void header_describe_client(const struct trace_header *header, struct text *out);
 /* "Redis 7.0.15, short timeouts"; nothing for the user's own system. */
-void header_add_system(const struct trace_header *header, struct text *out);
+void header_describe_system(const struct trace_header *header, struct text *out);

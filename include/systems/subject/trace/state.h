@@ -26,8 +26,8 @@
 extern const struct subject_trace system_trace, service_trace;
 
 struct system_node_state {
-    bool is_acting;                     /* an action of its system's file runs in it */
-    bool is_switched_on;                /* by another node, since the last `revive` of it */
+    bool has_running_action;            /* an action of its system's file runs in it */
+    bool is_powered_on_by_peer;         /* by another node, since the last `revive` of it */
     uint8_t fenced_by;                  /* the last node that has fenced it, if any has */
     uint32_t fence_count;               /* how often it was fenced, also while it was down */
     uint8_t component[COMPONENT_COUNT]; /* enum component_status */
@@ -35,14 +35,14 @@ struct system_node_state {
 
 struct system_state {
     /* From the header; see setup.h. */
-    bool has_clients, is_store, has_work, has_roles_by_work;
+    bool has_clients, has_store, has_work, has_roles_by_work;
     struct node_set nodes, with_client;
     char leading_role[EVENT_WORD_BYTES];
     struct failure_detector detector;
-    char downtime_remedy[REMEDY_BYTES];
-    int64_t given_patience_us, stated_failover_us;
+    char downtime_advice[ADAPTER_ADVICE_BYTES];
+    int64_t configured_wait_timeout_us, declared_failover_us;
 
-    struct availability store; /* with is_store: its leaders, their rivalry and their failovers */
+    struct availability store; /* with has_store: its leaders, their rivalry and their failovers */
     struct system_node_state node[NODES_MAX];
     struct packet_rules packet_rules; /* of `block`; state.obstructed has their nodes */
     bool was_firewalled;              /* some node had such a rule, at some time */
@@ -58,11 +58,11 @@ struct system_state {
     struct tokens tokens;
     struct jobs jobs;
 };
-OWN_FITS(struct system_state, struct state);
-#define system_state(state) OWN_DATA(struct system_state, state)
+PRIVATE_DATA_FITS(struct system_state, struct state);
+#define system_state(state) PRIVATE_DATA(struct system_state, state)
 
 /* Are downtime and split brain measured by the work?  A system's own clients know better. */
-bool state_goes_by_work(const struct state *state);
+bool state_is_measured_by_work(const struct state *state);
 
 /* Returns P.  Once the cluster has started, it follows the settings that the nodes have reported.
  */
@@ -74,9 +74,9 @@ static inline int64_t state_failover_us(const struct state *state) {
 int64_t state_deadline_us(const struct state *state);
 
 /* The nodes in which an action runs. */
-struct node_set state_acting(const struct state *state);
+struct node_set state_nodes_with_action(const struct state *state);
 /* Is a SYSTEM_EVENT_SERVER_EXIT no more than the effect of a fault or an action? */
-bool state_exit_is_commanded(const struct state *state, const struct event *event);
+bool state_exit_is_expected(const struct state *state, const struct event *event);
 /* The longest time since from_us in which the clients of a real system could not write. */
 struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us);
 
@@ -85,13 +85,13 @@ const struct availability *state_system_leaders(const struct state *state);
 
 /* The nodes of a service's store. */
 static inline struct node_set state_store(const struct state *state) {
-    return state->voters.with[STANDING_STORE];
+    return state->voters.by_status[VOTER_STATUS_STORE];
 }
 
 /* The nodes that are not of the store: the copies of a service. */
-static inline struct node_set state_copies(const struct state *state) {
+static inline struct node_set state_instances(const struct state *state) {
     return set_minus(set_all(state->elect.nodes), state_store(state));
 }
 
 /* Is there a store, of which no node that is awake and open to the copies leads? */
-bool state_store_is_away(const struct state *state);
+bool state_store_is_unavailable(const struct state *state);

@@ -16,17 +16,17 @@
 #include "systems/subject/trace/work.h"
 
 /* A copy has worked with a token that is not above an earlier one. */
-struct token_clash {
+struct token_conflict {
     uint32_t number; /* from 1 among those of its kind; 0: there was none */
     uint8_t lock, node, earlier_node;
     uint64_t token, earlier_token;
     int64_t t_us;
 };
 
-struct token_copy {
-    uint64_t token;  /* of its last line */
-    uint64_t floor;  /* the highest when its process started, or else the first of all */
-    int64_t line_us; /* when it printed that line */
+struct token_instance {
+    uint64_t token;       /* of its last line */
+    uint64_t lower_bound; /* the highest when its process started, or else the first of all */
+    int64_t line_us;      /* when it printed that line */
     bool has_token;
     bool has_returned;      /* its work neither goes on from before nor follows a pause */
     bool is_late, is_wrong; /* it was counted as that, and has not had the highest token since */
@@ -36,15 +36,15 @@ struct token_lock {
     bool has_token;
     uint8_t holder; /* the copy that has shown the highest */
     uint64_t highest;
-    int64_t taken_us; /* when it last took the lock with that */
-    uint8_t worker;   /* the last copy that was seen to work, … */
-    int64_t alone_us; /* … and since when it does so alone and without a break */
-    struct token_copy copy[NODES_MAX];
+    int64_t acquired_us;    /* when it last took the lock with that */
+    uint8_t worker;         /* the last copy that was seen to work, … */
+    int64_t alone_since_us; /* … and since when it does so alone and without a break */
+    struct token_instance instance[NODES_MAX];
 };
 
 struct tokens {
-    struct token_clash wrong, late; /* the latest of each kind */
-    int64_t wiped_us;               /* when the store was last wiped, or 0; the owner sets it */
+    struct token_conflict wrong, late; /* the latest of each kind */
+    int64_t wiped_us;                  /* when the store was last wiped, or 0; the owner sets it */
     struct token_lock lock[WORK_LOCKS_MAX];
 };
 
@@ -52,7 +52,7 @@ struct tokens {
 void tokens_event(struct tokens *self, const struct work *work, const struct event *event);
 
 /* Writes "token 1 after A had used token 7". */
-void token_clash_describe(const struct token_clash *self, struct text *out);
+void token_conflict_describe(const struct token_conflict *self, struct text *out);
 /* Writes "B took over with token 1 after A had used token 7", if there was a wrong token. */
 void tokens_describe_wrong(const struct tokens *self, const struct work *work, struct text *out);
 /* Writes what the resource must refuse, if there was late work. */

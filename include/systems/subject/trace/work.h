@@ -66,14 +66,14 @@ struct work_gap {
 struct work_lock {
     char name[EVENT_WORD_BYTES]; /* "" without a group `lock` */
     int64_t first_us, last_us;   /* of anybody's work */
-    int64_t clock_us;            /* with --begins: all is summed up to here */
+    int64_t summed_until_us;     /* with --begins: all is summed up to here */
     struct node_set open;        /* with --begins: the copies that have begun and not ended */
 
-    uint8_t worker; /* the copy that has last begun to work, or worked */
-    uint32_t turns; /* how often that has changed before any fault */
+    uint8_t worker;     /* the copy that has last begun to work, or worked */
+    uint32_t handovers; /* how often that has changed before any fault */
 
     /* Its rhythm is learnt until the run is ready. */
-    bool is_learnt;
+    bool is_learned;
     uint32_t gaps;
     uint32_t begins;      /* lines that matched --begins */
     int64_t begun_us;     /* the last of them */
@@ -84,38 +84,39 @@ struct work_lock {
     struct work_gap longest, last; /* of those that have ended */
     struct work_overlap overlap;   /* the latest */
     struct overlap_sum sum;        /* that it belongs to */
-    struct work_stretch {
+    struct work_interval {
         int64_t first_us, last_us; /* of this copy's latest stretch of work */
-        int64_t held_us;           /* since when it may take the lock for its own */
+        int64_t held_since_us;     /* since when it may take the lock for its own */
         bool is_closed;            /* its next line begins another stretch */
         bool after_pause;
-        uint32_t gap_us;  /* between its last two lines; 0 if it was interrupted there */
-        int64_t paced_us; /* since this line, each of its gaps has been like the one before */
-    } stretch[NODES_MAX];
+        uint32_t gap_us;        /* between its last two lines; 0 if it was interrupted there */
+        int64_t paced_since_us; /* since this line, each of its gaps has been like the one before */
+    } interval[NODES_MAX];
 };
 
-struct work_copy {
-    int64_t worked_us;     /* its last line that matched --works or --begins */
-    int64_t told_us;       /* its last line that matched --ends */
-    int64_t paused_us;     /* when it was last paused, … */
-    int64_t resumed_us;    /* … resumed, … */
-    int64_t started_us;    /* … and started, or has ended to be started again */
-    uint32_t exits;        /* how often it has ended by itself */
-    int64_t unanswered_us; /* since when the store owes it an answer; TIME_NEVER: it does not */
-    struct work_gap longest_unanswered; /* of the waits that have ended */
+struct work_instance {
+    int64_t worked_us;  /* its last line that matched --works or --begins */
+    int64_t ended_us;   /* its last line that matched --ends */
+    int64_t paused_us;  /* when it was last paused, … */
+    int64_t resumed_us; /* … resumed, … */
+    int64_t started_us; /* … and started, or has ended to be started again */
+    uint32_t exits;     /* how often it has ended by itself */
+    int64_t
+        store_wait_since_us; /* since when the store owes it an answer; TIME_NEVER: it does not */
+    struct work_gap longest_store_wait; /* of the waits that have ended */
 };
 
 struct work {
-    bool is_election;      /* the workers are the nodes of one's own system, and have no store */
-    bool has_relearnt;     /* the rhythm, after their first election */
-    bool is_belief;        /* --begins and --ends, not --works */
-    int64_t every_us;      /* --every, or 0 */
-    int64_t given_idle_us; /* --set idle; 0: it is learnt */
-    int64_t ready_us;      /* TIME_NEVER until the run is ready */
-    int64_t fault_us;      /* when the last fault began, or 0 */
+    bool is_election;    /* the workers are the nodes of one's own system, and have no store */
+    bool has_relearned;  /* the rhythm, after their first election */
+    bool uses_begin_end; /* --begins and --ends, not --works */
+    int64_t every_us;    /* --every, or 0 */
+    int64_t configured_idle_us; /* --set idle; 0: it is learnt */
+    int64_t ready_us;           /* TIME_NEVER until the run is ready */
+    int64_t fault_us;           /* when the last fault began, or 0 */
     struct pattern_groups groups;
-    struct node_set awake;
-    struct work_copy copy[NODES_MAX];
+    struct node_set running;
+    struct work_instance instance[NODES_MAX];
     struct open_jobs open_jobs;
     uint32_t overlap_count;
     struct work_overlap worst; /* the longest so far, or the first of several as long */
@@ -133,7 +134,7 @@ uint8_t work_find_lock(const struct work *self, const char *name);
 /* A copy has stopped working, and a gap is downtime, if no line comes for longer than this. */
 int64_t work_idle_us(const struct work *self, uint8_t lock);
 /* Has enough work been seen by now_us to know how long the usual gaps are, under every lock? */
-bool work_rhythm_is_known(const struct work *self, int64_t now_us);
+bool work_cadence_is_known(const struct work *self, int64_t now_us);
 
 /* The copies that work at now_us under the lock of this number.  After a quick handover the old
  * holder is among them until it has been idle for long enough, so two of them need not be a split
@@ -161,7 +162,7 @@ struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int
 struct overlap_sum work_sum_at(const struct work *self, uint8_t number, int64_t now_us);
 
 /* What a run has cost up to a time.  With several locks, each total is that of the worst. */
-struct work_cost {
+struct work_metrics {
     int64_t downtime_us, split_us;
     struct work_gap longest, last; /* `last` goes on if is_down; length 0: there was none */
     bool is_down;
@@ -170,9 +171,9 @@ struct work_cost {
     struct work_overlap worst, latest;
 };
 /* now_us must not be before the last event. */
-struct work_cost work_cost(const struct work *self, int64_t now_us);
+struct work_metrics work_metrics(const struct work *self, int64_t now_us);
 /* The same for one lock, whose `worst` overlap is only its latest. */
-struct work_cost work_cost_of_lock(const struct work *self, uint8_t lock, int64_t now_us);
+struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock, int64_t now_us);
 
 /* Is it only the work that was under way when the old holder was paused?  No lock prevents that. */
 static inline bool work_overlap_is_late_batch(const struct work_overlap *self) {
@@ -182,7 +183,7 @@ static inline bool work_overlap_is_late_batch(const struct work_overlap *self) {
 void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
                            struct text *out);
 /* The same without a struct work.  `lock` is the lock's name. */
-void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
+void work_overlap_describe(const struct work_overlap *self, const char *lock, bool uses_begin_end,
                            struct text *out);
 /* Adds " under the lock `NAME`", unless the name is "". */
 void work_add_lock(const char *name, struct text *out);
@@ -195,6 +196,6 @@ bool work_needs_fencing(const struct work *self, const struct work_overlap *over
     "No lock can stop work that is under way: send a fencing token with each write, and let the "  \
     "resource refuse old ones."
 /* Writes in a sentence whether work or belief was judged, and how. */
-void work_describe_measure(const struct work *self, struct text *out);
+void work_describe_method(const struct work *self, struct text *out);
 /* Writes what an event of the kinds WORK, EXIT and UNANSWERED says. */
 void work_describe_event(const struct event *event, struct text *out);

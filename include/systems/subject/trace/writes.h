@@ -10,7 +10,7 @@
 #include "core/trace/kinds.h"
 #include "core/trace/leaders.h"
 
-struct stretch_listener; /* see core/trace/summary_source.h */
+struct interval_listener; /* see core/trace/summary_source.h */
 
 #define WRITE_EVERY_US (100 * US_PER_MS) /* how often a client writes at most */
 #define WRITES_GAP_US (500 * US_PER_MS)  /* a shorter time between two writes is not a pause */
@@ -20,12 +20,12 @@ enum { WRITE_SPANS_MAX = 96 };           /* of older spans only the cost is kept
 enum { CLIENT_SPANS_MAX = 2 * WRITE_SPANS_MAX };
 
 /* A client has the number of the node beside it.  The outside client runs on no node. */
-enum { CLIENT_OUTSIDE = NODES_MAX, CLIENTS_MAX };
+enum { CLIENT_EXTERNAL = NODES_MAX, CLIENTS_MAX };
 
-#define OUTSIDE_NAME "outside" /* its $NODE, its host name, and its name in JSON */
+#define EXTERNAL_CLIENT_NAME "outside" /* its $NODE, its host name, and its name in JSON */
 /* In events about clients, the `node` of the outside client is NODE_NONE. */
 static inline uint8_t client_of_node(uint8_t node) {
-    return node < NODES_MAX ? node : CLIENT_OUTSIDE;
+    return node < NODES_MAX ? node : CLIENT_EXTERNAL;
 }
 static inline uint8_t node_of_client(uint8_t client) {
     return client < NODES_MAX ? client : NODE_NONE;
@@ -36,70 +36,71 @@ struct short_text client_name(uint8_t client);
 /* A node acknowledged writes without a pause; or (`lost`) those it acknowledged then are lost. */
 struct write_span {
     int64_t from_us, until_us;
-    uint8_t node;   /* or CLIENT_OUTSIDE */
+    uint8_t node;   /* or CLIENT_EXTERNAL */
     bool by_leader; /* clients name it as the leader; otherwise it is just the client's node */
-    bool lost;
+    bool is_lost;
     uint32_t bridged_us; /* for split brain, it also counts as writing for so long before from_us */
 };
 
 /* Several nodes claimed to lead, and a write through the client beside one of them cannot have gone
  * to another. */
-struct write_rivalry {
+struct write_conflict {
     int64_t from_us, until_us; /* until_us is TIME_NEVER while it lasts */
     struct node_set nodes;
     struct sides sides; /* only of many primaries: those on one side are no rivals */
 };
-enum { WRITE_RIVALRIES_MAX = 16 };
+enum { WRITE_CONFLICTS_MAX = 16 };
 
-struct write_cost {
-    int64_t pause_us, pause_from_us; /* the longest time without a durable write */
-    int64_t paused_us;               /* all such times together */
-    int64_t two_us;                  /* how long two leaders acknowledged writes */
-    struct node_set two_nodes;       /* those leaders */
-    int64_t until_us;                /* counted up to here */
-    int64_t kept_us;                 /* the last durable write before that */
+struct write_metrics {
+    int64_t longest_gap_us, longest_gap_from_us; /* the longest time without a durable write */
+    int64_t downtime_us;                         /* all such times together */
+    int64_t split_brain_us;                      /* how long two leaders acknowledged writes */
+    struct node_set split_nodes;                 /* those leaders */
+    int64_t until_us;                            /* counted up to here */
+    int64_t last_durable_us;                     /* the last durable write before that */
 };
 
 /* The acknowledged writes that one of several leaders does not have. */
-struct write_lack {
+struct missing_writes {
     uint64_t count;
     int64_t from_us, until_us; /* when the first and the last were acknowledged; 0 without any */
 };
 
 /* How one client has been served.  The times are 0 until a write of it has been acknowledged. */
 struct client_writes {
-    int64_t last_us, last_asked_us; /* when its last such write was acknowledged, and asked for */
-    int64_t reported_us;            /* the first acknowledgement in the event that told of it */
-    int64_t unbroken_us;            /* the first since its last pause */
-    int64_t exited_us;              /* when it last exited; 0: never */
-    struct write_cost past;         /* as in struct writes, and counted up to the same time */
+    int64_t last_us,
+        last_requested_us;     /* when its last such write was acknowledged, and asked for */
+    int64_t reported_us;       /* the first acknowledgement in the event that told of it */
+    int64_t streak_start_us;   /* the first since its last pause */
+    int64_t exited_us;         /* when it last exited; 0: never */
+    struct write_metrics past; /* as in struct writes, and counted up to the same time */
 };
 
 /* Part of struct state. */
 struct writes {
     bool has_many_leaders;
-    bool stores_nothing;  /* so no write is lost, nor known to be kept */
-    bool has_outside;     /* there is an outside client, so the pauses in a cost are its own */
-    int64_t ready_us;     /* costs count from then; TIME_NEVER: still starting */
-    int64_t last_us;      /* the last acknowledgement */
-    int64_t checked_us;   /* all that was acknowledged until then was read back, or TIME_PAST */
-    int64_t asked_us;     /* the last `read` command, or TIME_NEVER */
-    int64_t faulted_us;   /* the last command that acted on nodes or links */
-    int64_t separated_us; /* see writes_measured_us(); 0: it has not happened */
+    bool stores_nothing;      /* so no write is lost, nor known to be kept */
+    bool has_external_client; /* there is an outside client, so the pauses in a cost are its own */
+    int64_t ready_us;         /* costs count from then; TIME_NEVER: still starting */
+    int64_t last_us;          /* the last acknowledgement */
+    int64_t checked_us;       /* all that was acknowledged until then was read back, or TIME_PAST */
+    int64_t read_requested_us; /* the last `read` command, or TIME_NEVER */
+    int64_t faulted_us;        /* the last command that acted on nodes or links */
+    int64_t separated_us;      /* see writes_measured_us(); 0: it has not happened */
     uint64_t acknowledged, lost;
-    uint64_t repeated;                    /* writes that were carried out more than once */
-    uint64_t client_restarts, unanswered; /* the latter: writes, for CLIENT_SILENT_US */
+    uint64_t repeated;                     /* writes that were carried out more than once */
+    uint64_t client_restarts, slow_writes; /* the latter: writes, for CLIENT_SILENT_US */
     struct node_writes {
         uint64_t acknowledged, lost;
-        struct write_span lost_span; /* from its first lost write to its last */
-        struct write_lack lack;      /* if it is in read_apart */
+        struct write_span lost_span;   /* from its first lost write to its last */
+        struct missing_writes missing; /* if it is in read_separately */
     } node[CLIENTS_MAX];
-    struct node_set read_apart; /* the leaders that were read back each on its own */
-    struct write_cost past;     /* of the spans that are no longer kept */
-    struct node_set claimants;  /* the nodes that claim to lead */
-    int64_t claimed_us;         /* when that set last changed */
-    int rivalry_count;
-    struct write_rivalry rivalry[WRITE_RIVALRIES_MAX]; /* oldest first */
+    struct node_set read_separately; /* the leaders that were read back each on its own */
+    struct write_metrics past;       /* of the spans that are no longer kept */
+    struct node_set claimants;       /* the nodes that claim to lead */
+    int64_t claimed_us;              /* when that set last changed */
+    int conflict_count;
+    struct write_conflict conflict[WRITE_CONFLICTS_MAX]; /* oldest first */
     int span_count;
     struct write_span span[WRITE_SPANS_MAX];
 
@@ -120,30 +121,30 @@ static inline int64_t writes_measured_us(const struct writes *self, int64_t t_us
 }
 /* Was there a `read` command, and has the last one been answered? */
 static inline bool writes_read_back(const struct writes *self) {
-    return self->checked_us >= self->asked_us;
+    return self->checked_us >= self->read_requested_us;
 }
 /* Have the writes been read back since the last fault, so that "none is lost" means something? */
 bool writes_are_checked(const struct writes *self);
 /* For how long no write has been acknowledged, to the outside client if there is one; 0 while they
  * are, and during the start. */
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us);
-enum write_fate { WRITES_NONE, WRITES_KEPT, WRITES_LOST };
+enum write_outcome { WRITES_NONE, WRITES_DURABLE, WRITES_LOST };
 /* What became of the writes that a node acknowledged in [from_us, until_us).  The answer is
  * WRITES_LOST if any of them is lost. */
-enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
-                            int64_t until_us);
+enum write_outcome writes_outcome(const struct writes *self, uint8_t node, int64_t from_us,
+                                  int64_t until_us);
 /* Requires until_us <= now.  If from_us is before past.until_us, the sums cover the whole run. */
-struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us);
+struct write_metrics writes_metrics(const struct writes *self, int64_t from_us, int64_t until_us);
 /* The same for the pauses of one client. */
-struct write_cost writes_cost_of_client(const struct writes *self, uint8_t client, int64_t from_us,
-                                        int64_t until_us);
+struct write_metrics writes_metrics_of_client(const struct writes *self, uint8_t client,
+                                              int64_t from_us, int64_t until_us);
 
-/* Tells what writes_cost(self, 0, until_us) adds to self->past. */
-void writes_tell(const struct writes *self, int64_t until_us,
-                 const struct stretch_listener *listener);
+/* Tells what writes_metrics(self, 0, until_us) adds to self->past. */
+void writes_report_intervals(const struct writes *self, int64_t until_us,
+                             const struct interval_listener *listener);
 /* Tells what is added to self->past when that advances to until_us. */
-void writes_tell_past(const struct writes *self, int64_t until_us,
-                      const struct stretch_listener *listener);
+void writes_report_past_intervals(const struct writes *self, int64_t until_us,
+                                  const struct interval_listener *listener);
 
 /* "6,665 acknowledged, 1,616 of them lost, written to A from 16.0 s to 51.2 s".  It says that none
  * is lost only once they have been read back. */
@@ -154,7 +155,7 @@ void writes_describe_loss(const struct writes *self, struct text *out);
 /* "2 writes were carried out more than once" */
 void writes_describe_repeated(uint64_t count, struct text *out);
 /* "A lacks 200 writes acknowledged from 16.0 s to 51.2 s" */
-void writes_describe_lack(uint8_t node, const struct write_lack *lack, struct text *out);
+void writes_describe_missing(uint8_t node, const struct missing_writes *missing, struct text *out);
 /* Writes " from 16.0 s to 51.2 s", or " at 16.0 s". */
 void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out);
 
@@ -166,13 +167,16 @@ void writes_event(struct writes *self, const struct event *event);
  * leaders acknowledged writes?  If so, *out has those leaders and the stretch that it extends or
  * begins. */
 bool writes_show_two_leaders(const struct writes *self, const struct event *event,
-                             struct write_rivalry *out);
-/* From t_us on these nodes claim to lead.  are_apart: there is no path between any two of them. */
-void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart);
-/* Takes the place of writes_claim() where many lead: from t_us on the primaries are on these sides.
- * What they acknowledge within WRITES_GAP_US of a fault may have been agreed on before it. */
-void writes_divide(struct writes *self, int64_t t_us, struct node_set primaries,
-                   struct sides sides);
-/* Describes a SYSTEM_EVENT_ACKNOWLEDGED, SYSTEM_EVENT_LOST, SYSTEM_EVENT_LACKS or
+                             struct write_conflict *out);
+/* From t_us on these nodes claim to lead.  are_partitioned: there is no path between any two of
+ * them. */
+void writes_set_leaders(struct writes *self, int64_t t_us, struct node_set claimants,
+                        bool are_partitioned);
+/* Takes the place of writes_set_leaders() where many lead: from t_us on the primaries are on these
+ * sides. What they acknowledge within WRITES_GAP_US of a fault may have been agreed on before it.
+ */
+void writes_set_primaries(struct writes *self, int64_t t_us, struct node_set primaries,
+                          struct sides sides);
+/* Describes a SYSTEM_EVENT_ACKNOWLEDGED, SYSTEM_EVENT_LOST, SYSTEM_EVENT_MISSING_WRITES or
  * SYSTEM_EVENT_SERVED: how many writes, where and when. */
 void writes_describe_event(const struct event *event, struct text *out);

@@ -25,45 +25,46 @@ static struct short_text format_limit(int64_t limit_us) {
     return short_format("%s s", short_decimal(limit_us, US_PER_S).data);
 }
 
-void judge_app(struct monitor *monitor, const struct event *event, enum property property) {
+void app_checker_event(struct monitor *monitor, const struct event *event, enum property property) {
     const struct app *app = app_of(monitor);
     const int64_t max_us = monitor->header.max_downtime_us;
-    struct system_monitor *own = system_monitor(monitor);
+    struct system_monitor *checker = system_monitor(monitor);
     (void)event;
 
-    if (max_us > 0 && app->last.length_us > max_us && own->long_app_outage < app->outage_count) {
-        own->long_app_outage = app->outage_count;
+    if (max_us > 0 && app->last.length_us > max_us &&
+        checker->long_app_outage < app->outage_count) {
+        checker->long_app_outage = app->outage_count;
         violations_add_overdue(&monitor->found, app->last.from_us + max_us, property,
                                "it has not recovered within %s", format_limit(max_us).data);
     }
 
-    if (app->last.is_overdue && own->overdue_app_outage < app->outage_count) {
-        own->overdue_app_outage = app->outage_count;
+    if (app->last.is_overdue && checker->overdue_app_outage < app->outage_count) {
+        checker->overdue_app_outage = app->outage_count;
         violations_add(&monitor->found, property,
                        "it has not recovered, while the cluster has served for %s",
                        format_limit(app->limit_us).data);
     }
 }
 
-struct timed_failure judge_app_span(const struct monitor *monitor) {
+struct timed_failure app_checker_timed_failure(const struct monitor *monitor) {
     const struct app *app = app_of(monitor);
     const struct app_outage *last = &app->last;
     /* A slow machine makes an application wait, and would slow down our own clients as well. */
     if (last->evidence.error[0] != '\0' &&
-        (last->is_overdue || last->behind_us >= HEALTH_PERSISTENT_US))
+        (last->is_overdue || last->lag_us >= HEALTH_PERSISTENT_US))
         return TIMED_FAILURE_CERTAIN;
 
     struct timed_failure failure =
-        judge_busy_missed(last->length_us, last->until_us, OVERDUE_UNSEEN);
+        timed_failure_from_limit(last->length_us, last->until_us, OVERDUE_UNTRACKED);
     if (last->symptom != APP_SYMPTOM_SLOW)
         return failure;
 
     /* To explain a low throughput, the waiting need only make up for what is missing of it. */
     const struct app_window before = app_baseline_total(&app->baseline);
-    const double share = app_window_throughput(&last->tally) / app_window_throughput(&before);
+    const double share = app_window_throughput(&last->totals) / app_window_throughput(&before);
     const double missing = 1 - share * 100 / APP_MIN_PERCENT;
     if (missing < 0.5) {
-        failure.miss.lasted_us = last->until_us;
+        failure.miss.overrun_until_us = last->until_us;
         failure.miss.until_us -= time_max((int64_t)(missing * (double)last->length_us), 0);
         failure.miss.has_ended = true;
     }
@@ -71,55 +72,60 @@ struct timed_failure judge_app_span(const struct monitor *monitor) {
     return failure;
 }
 
-int64_t judge_app_open_us(const struct monitor *monitor, int64_t asked_us) {
+int64_t app_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct app *app = app_of(monitor);
     if (!app_is_checked(app) || app_has_failed(app) || monitor->gave_up[0] != '\0' ||
-        set_is_empty(state_awake(&monitor->state)))
+        set_is_empty(state_running(&monitor->state)))
         return TIME_PAST;
 
     /* Each change of a role, and each end of an awaited job, begins the wait for jobs again. */
-    const int64_t latest_us =
-        time_plus(time_plus(asked_us, app->limit_us), JOB_TIMEOUTS_MAX * app->jobs.timeout_us);
+    const int64_t latest_us = time_plus(time_plus(planned_end_us, app->limit_us),
+                                        JOB_TIMEOUTS_MAX * app->jobs.timeout_us);
     const int64_t jobs_us = time_min(app->jobs.deadline_us, latest_us);
     if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
         return time_plus(jobs_us, EVENTS_LAG_US);
-    if (app->condition == APP_RECOVERED && app->served_us > asked_us)
+    if (app->condition == APP_RECOVERED && app->served_us > planned_end_us)
         return TIME_PAST;
 
     /* A cluster that comes and goes must not keep the run going. */
-    const int64_t from_us = time_max(asked_us, app->has_jobs ? jobs_us : 0);
-    const int64_t last_us = app_deadline_us(app, time_plus(from_us, monitor->state.patience_us));
+    const int64_t from_us = time_max(planned_end_us, app->has_jobs ? jobs_us : 0);
+    const int64_t last_us =
+        app_deadline_us(app, time_plus(from_us, monitor->state.wait_timeout_us));
     const int64_t wait_us =
         time_max(app->limit_us, app_baseline_max_gap_us(&app->baseline)) + EVENTS_LAG_US;
-    return time_plus(time_max(asked_us, time_min(app->cluster_served_us, last_us)), wait_us);
+    return time_plus(time_max(planned_end_us, time_min(app->cluster_served_us, last_us)), wait_us);
 }
 
-const struct own_reason *judge_app_doubt(const struct app *app, int64_t now_us) {
-    static const struct own_reason too_sparse = {
-        .words = "too few samples in its baseline",
+const struct custom_unchecked_reason *app_checker_unchecked_reason(const struct app *app,
+                                                                   int64_t now_us) {
+    static const struct custom_unchecked_reason too_sparse = {
+        .text = "too few samples in its baseline",
         .forbids_pass = true,
-        .doubt = "your application had too few samples for a baseline",
+        .inconclusive_text = "your application had too few samples for a baseline",
     };
-    static const struct own_reason unsteady = {
-        .words = "its load was not steady",
+    static const struct custom_unchecked_reason unsteady = {
+        .text = "its load was not steady",
         .forbids_pass = true,
-        .doubt = "your application slowed down before any fault, but its load must be steady",
+        .inconclusive_text =
+            "your application slowed down before any fault, but its load must be steady",
     };
-    static const struct own_reason not_back = {
-        .words = "the run ended before its time was up",
+    static const struct custom_unchecked_reason not_recovered = {
+        .text = "the run ended before its time was up",
         .forbids_pass = true,
-        .doubt = "your application had not been seen to recover when the run ended",
+        .inconclusive_text = "your application had not been seen to recover when the run ended",
     };
-    static const struct own_reason jobs_open = {
-        .words = "its jobs were still awaited",
+    static const struct custom_unchecked_reason jobs_open = {
+        .text = "its jobs were still awaited",
         .forbids_pass = true,
-        .doubt = "jobs of your application were still open when the run ended (--set job-timeout)",
+        .inconclusive_text =
+            "jobs of your application were still open when the run ended (--set job-timeout)",
     };
-    static const struct own_reason jobs_stuck = {
-        .words = "no later job has ended",
+    static const struct custom_unchecked_reason jobs_stuck = {
+        .text = "no later job has ended",
         .forbids_pass = true,
-        .doubt = "jobs of your application stayed open, but no later one ended either; to wait "
-                 "longer, give --set job-timeout",
+        .inconclusive_text =
+            "jobs of your application stayed open, but no later one ended either; to wait "
+            "longer, give --set job-timeout",
     };
 
     if (!app_is_checked(app))
@@ -127,8 +133,9 @@ const struct own_reason *judge_app_doubt(const struct app *app, int64_t now_us) 
                : app->condition == APP_UNSTEADY  ? &unsteady
                                                  : NULL;
     if (app->condition != APP_RECOVERED)
-        return !app_outage_fails(app, &app->last) && app_cluster_serves(app, now_us) ? &not_back
-                                                                                     : NULL;
+        return !app_outage_fails(app, &app->last) && app_cluster_serves(app, now_us)
+                   ? &not_recovered
+                   : NULL;
     return app->jobs.stage == APP_JOBS_AWAITED ? &jobs_open
            : app->jobs.stage == APP_JOBS_STUCK ? &jobs_stuck
                                                : NULL;
@@ -138,11 +145,11 @@ static struct short_text format_rate(double per_s) {
     return short_format("%.*f", per_s < 1 ? 2 : per_s < 100 ? 1 : 0, per_s);
 }
 
-void judge_app_describe_symptom(const struct app_summary *summary, struct text *out) {
+void app_checker_describe_symptom(const struct app_summary *summary, struct text *out) {
     const struct app_metrics *before = &summary->before, *after = &summary->after;
     switch (summary->symptom) {
     case APP_SYMPTOM_STOPPED:
-        text_addf(out, "it was not served for %s%s", summary->goes_on ? "at least " : "",
+        text_addf(out, "it was not served for %s%s", summary->is_ongoing ? "at least " : "",
                   summary_time(summary->worst_us).data);
         return;
     case APP_SYMPTOM_SILENT:
@@ -167,11 +174,11 @@ void judge_app_describe_symptom(const struct app_summary *summary, struct text *
               format_rate(before->throughput).data, format_rate(after->throughput).data);
 }
 
-void judge_app_describe(const struct app_summary *summary, struct text *out) {
+void app_checker_describe(const struct app_summary *summary, struct text *out) {
     if (summary->missed_limit_us == 0)
         text_add(out, "your application did not recover within --max-downtime: ");
     else
         text_addf(out, "your application did not recover, although the cluster served for %s: ",
                   format_limit(summary->missed_limit_us).data);
-    judge_app_describe_symptom(summary, out);
+    app_checker_describe_symptom(summary, out);
 }

@@ -17,65 +17,66 @@
 
 #define COUNT_LAG_US (1500 * US_PER_MS) /* impacts become events only once a second */
 
-static void begin(struct idle_faults *self, const struct event *event, enum idle_target target,
-                  struct node_set nodes) {
-    if (set_is_empty(nodes) || self->count == IDLE_FAULTS_MAX)
+static void begin_fault(struct ineffective_faults *self, const struct event *event,
+                        enum fault_resource target, struct node_set nodes) {
+    if (set_is_empty(nodes) || self->count == INEFFECTIVE_FAULTS_MAX)
         return;
 
-    struct idle_fault *fault = &self->fault[self->count++];
-    *fault = (struct idle_fault){
+    struct ineffective_fault *fault = &self->fault[self->count++];
+    *fault = (struct ineffective_fault){
         .from_us = event->t_us, .until_us = TIME_NEVER, .nodes = nodes, .target = target
     };
-    struct text command = text_in(fault->command, sizeof fault->command);
+    struct text command = text_init(fault->command, sizeof fault->command);
     command_print(&event->command, &command);
 }
 
-/* Ends those faults of one kind whose nodes are all among the `freed`. */
-static void end(struct idle_faults *self, enum idle_target target, struct node_set freed,
-                int64_t t_us) {
-    for (struct idle_fault *fault = self->fault; fault < self->fault + self->count; fault++) {
-        if (fault->target == target && set_is_empty(set_minus(fault->nodes, freed)))
+/* Ends those faults of one kind whose nodes are all among the `repaired`. */
+static void end_faults(struct ineffective_faults *self, enum fault_resource target,
+                       struct node_set repaired, int64_t t_us) {
+    for (struct ineffective_fault *fault = self->fault; fault < self->fault + self->count;
+         fault++) {
+        if (fault->target == target && set_is_empty(set_minus(fault->nodes, repaired)))
             fault->until_us = time_min(fault->until_us, t_us);
     }
 }
 
-static void take_disk(struct idle_faults *self, const struct event *event) {
+static void on_disk(struct ineffective_faults *self, const struct event *event) {
     const struct command *command = &event->command;
-    end(self, IDLE_DISK, command->who, event->t_us);
+    end_faults(self, RESOURCE_DISK, command->nodes, event->t_us);
     if (command->fails || command->hangs || command->delay_us > 0)
-        begin(self, event, IDLE_DISK, command->who);
+        begin_fault(self, event, RESOURCE_DISK, command->nodes);
 }
 
-static void take_links(struct idle_faults *self, const struct cuts *before,
-                       const struct event *event) {
+static void on_links(struct ineffective_faults *self, const struct cuts *before,
+                     const struct event *event) {
     struct cuts after = *before;
-    struct node_set struck = SET_EMPTY, freed = SET_EMPTY;
-    if (!cuts_command(&after, &event->command))
+    struct node_set affected = SET_EMPTY, repaired = SET_EMPTY;
+    if (!cuts_apply(&after, &event->command))
         return;
 
     for (uint8_t node = 0; node < after.nodes; node++) {
         if (!set_is_empty(set_minus(after.blocked[node], before->blocked[node])))
-            struck = set_with(struck, node);
+            affected = set_with(affected, node);
         if (set_is_empty(after.blocked[node]))
-            freed = set_with(freed, node);
+            repaired = set_with(repaired, node);
     }
 
-    end(self, IDLE_LINK, freed, event->t_us);
-    begin(self, event, IDLE_LINK, struck);
+    end_faults(self, RESOURCE_LINK, repaired, event->t_us);
+    begin_fault(self, event, RESOURCE_LINK, affected);
 }
 
 /* Can this SYSTEM_EVENT_IMPACT tell of the fault? */
-static bool is_impact_of(const struct idle_fault *fault, const struct event *event) {
-    const bool fits = fault->target == IDLE_DISK
-                          ? system_event(event)->impact == IMPACT_CALLS_HELD ||
-                                system_event(event)->impact == IMPACT_CALLS_FAILED
-                          : system_event(event)->impact == IMPACT_PACKETS_DROPPED ||
-                                system_event(event)->impact == IMPACT_CARRIERS_LOST;
-    return fits && set_has(fault->nodes, event->node) &&
+static bool is_impact_of(const struct ineffective_fault *fault, const struct event *event) {
+    const bool matches = fault->target == RESOURCE_DISK
+                             ? system_event(event)->impact == IMPACT_CALLS_HELD ||
+                                   system_event(event)->impact == IMPACT_CALLS_FAILED
+                             : system_event(event)->impact == IMPACT_PACKETS_DROPPED ||
+                                   system_event(event)->impact == IMPACT_CARRIERS_LOST;
+    return matches && set_has(fault->nodes, event->node) &&
            event->t_us <= time_plus(fault->until_us, COUNT_LAG_US);
 }
 
-static void take_impact(struct idle_faults *self, const struct event *event) {
+static void on_impact(struct ineffective_faults *self, const struct event *event) {
     int kept = 0;
     for (int i = 0; i < self->count; i++) {
         if (!is_impact_of(&self->fault[i], event))
@@ -85,31 +86,34 @@ static void take_impact(struct idle_faults *self, const struct event *event) {
     self->count = kept;
 }
 
-void idle_faults_event(struct idle_faults *self, const struct state *before,
-                       const struct event *event) {
+void ineffective_faults_event(struct ineffective_faults *self, const struct state *before,
+                              const struct event *event) {
     if (system_event_kind(event) == SYSTEM_EVENT_IMPACT)
-        take_impact(self, event);
+        on_impact(self, event);
     else if (event->kind == EVENT_COMMAND && event->command.kind == COMMAND_DISK)
-        take_disk(self, event);
+        on_disk(self, event);
     else if (event->kind == EVENT_COMMAND &&
              system_command_kind(&event->command) == SYSTEM_COMMAND_BLOCK)
-        begin(self, event, IDLE_PORT, set_all(before->elect.nodes));
+        begin_fault(self, event, RESOURCE_PORT, set_all(before->elect.nodes));
     else if (event->kind == EVENT_COMMAND)
-        take_links(self, &before->cuts, event);
+        on_links(self, &before->cuts, event);
 }
 
-void idle_faults_describe(const struct idle_faults *self, int64_t now_us, struct text *out) {
-    int idle = 0;
-    while (idle < self->count && self->fault[idle].from_us + COUNT_LAG_US <= now_us)
-        idle++;
-    if (idle == 0)
+void ineffective_faults_describe(const struct ineffective_faults *self, int64_t now_us,
+                                 struct text *out) {
+    int overdue_count = 0;
+    while (overdue_count < self->count &&
+           self->fault[overdue_count].from_us + COUNT_LAG_US <= now_us)
+        overdue_count++;
+    if (overdue_count == 0)
         return;
 
-    const struct idle_fault *first = &self->fault[0];
+    const struct ineffective_fault *first = &self->fault[0];
     text_add(out, note_info[NOTE_WARNING].label);
     text_addf(out, "`%s` was not seen to %s, so it may have tested nothing", first->command,
-              first->target == IDLE_DISK ? "hold up or fail any disk call"
-                                         : "drop any packet between nodes");
-    if (idle > 1)
-        text_addf(out, "; likewise %d later fault%s", idle - 1, plural((uint64_t)idle - 1));
+              first->target == RESOURCE_DISK ? "hold up or fail any disk call"
+                                             : "drop any packet between nodes");
+    if (overdue_count > 1)
+        text_addf(out, "; likewise %d later fault%s", overdue_count - 1,
+                  plural((uint64_t)overdue_count - 1));
 }

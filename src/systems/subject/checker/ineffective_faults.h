@@ -12,22 +12,23 @@
 struct event;
 struct state;
 
-enum { IDLE_FAULTS_MAX = 8 }; /* while there are so many, further faults are not followed */
+enum { INEFFECTIVE_FAULTS_MAX = 8 }; /* while there are so many, further faults are not followed */
 
 /* It begins as zeroes. */
-struct idle_faults {
+struct ineffective_faults {
     int count;
-    struct idle_fault {
+    struct ineffective_fault {
         int64_t from_us, until_us; /* until_us is TIME_NEVER while it lasts */
         struct node_set nodes;     /* whose disks it strikes, or whose packets it would drop */
-        enum idle_target { IDLE_DISK, IDLE_LINK, IDLE_PORT } target;
+        enum fault_resource { RESOURCE_DISK, RESOURCE_LINK, RESOURCE_PORT } target;
         char command[48];
-    } fault[IDLE_FAULTS_MAX]; /* those without an impact so far, oldest first */
+    } fault[INEFFECTIVE_FAULTS_MAX]; /* those without an impact so far, oldest first */
 };
 
 /* Takes the next event of a run that counts impacts.  `before` has not folded it yet. */
-void idle_faults_event(struct idle_faults *self, const struct state *before,
-                       const struct event *event);
+void ineffective_faults_event(struct ineffective_faults *self, const struct state *before,
+                              const struct event *event);
 /* Writes a warning about those that have touched nothing by now_us, if there are any.  A fault that
  * is so young that its counts may still be on their way is left out. */
-void idle_faults_describe(const struct idle_faults *self, int64_t now_us, struct text *out);
+void ineffective_faults_describe(const struct ineffective_faults *self, int64_t now_us,
+                                 struct text *out);

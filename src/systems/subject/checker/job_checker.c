@@ -20,8 +20,8 @@
 
 enum { REPORTED_MAX = 20 }; /* further repeated jobs are only counted */
 
-void judge_repeated_jobs(struct monitor *monitor, const struct event *event,
-                         enum property property) {
+void job_checker_repeated(struct monitor *monitor, const struct event *event,
+                          enum property property) {
     const int64_t excess = system_state(&monitor->state)->jobs.repeated -
                            system_setup(&monitor->header)->max_duplicate_jobs;
     struct job_repeat repeat;
@@ -32,18 +32,18 @@ void judge_repeated_jobs(struct monitor *monitor, const struct event *event,
     job_repeat_describe(&repeat, &detail);
 }
 
-void judge_jobs_time(struct monitor *monitor, int64_t now_us) {
+void job_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     if (system_state(&monitor->state)->jobs.every_us == 0)
         return;
 
     const struct jobs jobs = jobs_at(&system_state(&monitor->state)->jobs, now_us);
     uint32_t *reported = &system_monitor(monitor)->reported_skips;
     for (const struct job_skip *skip = jobs.skip; skip < jobs.skip + jobs.skip_count; skip++) {
-        if (skip->failure <= *reported)
+        if (skip->failure_number <= *reported)
             continue;
 
-        struct text detail =
-            violations_add_overdue(&monitor->found, skip->from_us, PROPERTY_J2, "%s", "");
+        struct text detail = violations_add_overdue(&monitor->found, skip->from_us,
+                                                    PROPERTY_AT_LEAST_ONCE, "%s", "");
         job_skip_describe(skip, &detail);
     }
 
@@ -51,11 +51,11 @@ void judge_jobs_time(struct monitor *monitor, int64_t now_us) {
     (void)violations_is_overdue(&monitor->found, jobs_next_change_us(&jobs));
 }
 
-void judge_skipped_jobs(struct monitor *monitor, const struct event *event,
-                        enum property property) {
+void job_checker_skipped(struct monitor *monitor, const struct event *event,
+                         enum property property) {
     const struct app_jobs *jobs = &system_state(&monitor->state)->app.jobs;
     int64_t *reported = &system_monitor(monitor)->reported_lost_jobs;
-    judge_jobs_time(monitor, event->t_us);
+    job_checker_check_deadlines(monitor, event->t_us);
     if (jobs->lost <= time_max(*reported, system_setup(&monitor->header)->max_lost_jobs))
         return;
 
@@ -70,39 +70,43 @@ static bool has_finished_none(const struct monitor *monitor) {
     return state->work.groups.has_job && state->jobs.finished == 0;
 }
 
-int64_t judge_jobs_open_us(const struct monitor *monitor, int64_t asked_us) {
+int64_t job_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct jobs *jobs = &system_state(&monitor->state)->jobs;
-    return time_max(jobs_open_us(jobs, asked_us),
-                    has_finished_none(monitor) ? time_plus(asked_us, jobs->grace_us) : TIME_PAST);
+    return time_max(jobs_pending_until_us(jobs, planned_end_us),
+                    has_finished_none(monitor) ? time_plus(planned_end_us, jobs->grace_us)
+                                               : TIME_PAST);
 }
 
-void judge_jobs_unjudged(const struct monitor *monitor, struct unjudged *out) {
-    static const struct own_reason none_finished = {
-        .words = "no job was finished",
+void job_checker_unchecked(const struct monitor *monitor, struct unchecked *out) {
+    static const struct custom_unchecked_reason none_finished = {
+        .text = "no job was finished",
         .forbids_pass = true,
-        .doubt = "no line has finished a job, so none could be seen to be repeated",
+        .inconclusive_text = "no line has finished a job, so none could be seen to be repeated",
     };
 
     if (has_finished_none(monitor)) {
-        out->why[PROPERTY_J1] = UNJUDGED_OWN;
-        out->own = &none_finished;
+        out->reason[PROPERTY_AT_MOST_ONCE] = UNCHECKED_CUSTOM;
+        out->custom = &none_finished;
     }
 }
 
-bool judge_jobs_describe_breach(enum property property, const struct summary *summary,
-                                struct text *out) {
+bool job_checker_describe_violation(enum property property, const struct summary *summary,
+                                    struct text *out) {
     const struct job_examples *examples = summary_job_examples(summary);
     const uint64_t count =
-        (uint64_t)(property == PROPERTY_J1 ? summary->app.duplicate_jobs : summary->app.lost_jobs);
+        (uint64_t)(property == PROPERTY_AT_MOST_ONCE ? summary->app.duplicate_jobs
+                                                     : summary->app.lost_jobs);
 
-    if (summary->app.has_jobs && (property == PROPERTY_J1 || property == PROPERTY_J2))
-        text_addf(out, "your application %s %s job%s%s", property == PROPERTY_J1 ? "ended" : "lost",
-                  short_count(count).data, plural(count), property == PROPERTY_J1 ? " twice" : "");
+    if (summary->app.has_jobs &&
+        (property == PROPERTY_AT_MOST_ONCE || property == PROPERTY_AT_LEAST_ONCE))
+        text_addf(out, "your application %s %s job%s%s",
+                  property == PROPERTY_AT_MOST_ONCE ? "ended" : "lost", short_count(count).data,
+                  plural(count), property == PROPERTY_AT_MOST_ONCE ? " twice" : "");
     else if (!summary->jobs.applies)
         return false;
-    else if (property == PROPERTY_J1 && examples->repeat.times > 0)
+    else if (property == PROPERTY_AT_MOST_ONCE && examples->repeat.times > 0)
         job_repeat_describe(&examples->repeat, out);
-    else if (property == PROPERTY_J2 && examples->skip.count > 0)
+    else if (property == PROPERTY_AT_LEAST_ONCE && examples->skip.count > 0)
         job_skip_describe(&examples->skip, out);
     else
         return false;

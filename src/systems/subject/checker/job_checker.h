@@ -13,16 +13,17 @@
 #include "core/trace/summary.h"
 
 /* See `check` in struct property_info. */
-void judge_repeated_jobs(struct monitor *monitor, const struct event *event,
+void job_checker_repeated(struct monitor *monitor, const struct event *event,
+                          enum property property);
+void job_checker_skipped(struct monitor *monitor, const struct event *event,
                          enum property property);
-void judge_skipped_jobs(struct monitor *monitor, const struct event *event, enum property property);
 
 /* Reports the skipped jobs that have not been caught up by now_us. */
-void judge_jobs_time(struct monitor *monitor, int64_t now_us);
-/* See monitor_open_us(). */
-int64_t judge_jobs_open_us(const struct monitor *monitor, int64_t asked_us);
+void job_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
+/* See monitor_pending_until_us(). */
+int64_t job_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us);
 /* Keeps a run from passing in which no job was finished. */
-void judge_jobs_unjudged(const struct monitor *monitor, struct unjudged *out);
-/* See `describe_breach` in struct subject_judge. */
-bool judge_jobs_describe_breach(enum property property, const struct summary *summary,
-                                struct text *out);
+void job_checker_unchecked(const struct monitor *monitor, struct unchecked *out);
+/* See `describe_violation` in struct subject_checker. */
+bool job_checker_describe_violation(enum property property, const struct summary *summary,
+                                    struct text *out);

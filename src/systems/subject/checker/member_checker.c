@@ -22,10 +22,11 @@
 /* ---- which members ---- */
 
 static bool is_link_good(const struct state *state, uint8_t from, uint8_t to) {
-    enum { HARMLESS_PART_OF_P = 20 };
+    enum { HARMLESS_DELAY_DIVISOR = 20 };
     return state_is_reliable(state, from, to) &&
-           state->delay_us[from][to] <= state->elect.timers.vote_timeout_us / HARMLESS_PART_OF_P &&
-           !packet_rules_lie_between(&system_state(state)->packet_rules, from, to);
+           state->delay_us[from][to] <=
+               state->elect.timers.vote_timeout_us / HARMLESS_DELAY_DIVISOR &&
+           !packet_rules_exist_between(&system_state(state)->packet_rules, from, to);
 }
 
 /* Returns those of `among` that have good links with the node in both directions. */
@@ -44,16 +45,16 @@ static struct node_set connected_to(const struct state *state, uint8_t node,
 static struct node_set leaders_side(const struct monitor *monitor, int64_t now_us) {
     const struct member_check *self = &system_monitor(monitor)->members;
     const struct state *state = &monitor->state;
-    const struct node_set leaders = state_awake_leaders(state, now_us);
-    const struct node_set faulty = set_or(set_or(self->bad_disks, state->partly_paused),
-                                          set_and(state->partly_down, self->left_down));
-    const struct node_set intact = set_minus(state_awake(state), faulty);
+    const struct node_set leaders = state_running_leaders(state, now_us);
+    const struct node_set faulty = set_union(set_union(self->bad_disks, state->partly_paused),
+                                             set_intersect(state->partly_down, self->left_down));
+    const struct node_set intact = set_minus(state_running(state), faulty);
     if (state_leaders_conflict(state, leaders))
         return SET_EMPTY;
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct node_set side = connected_to(state, node, intact);
-        if (set_has(set_and(leaders, intact), node) && state_is_majority(state, side))
+        if (set_has(set_intersect(leaders, intact), node) && state_is_majority(state, side))
             return side;
     }
 
@@ -65,7 +66,7 @@ static struct node_set members_to_check(const struct monitor *monitor, struct no
                                         int64_t now_us) {
     const struct member_check *self = &system_monitor(monitor)->members;
     const struct state *state = &monitor->state;
-    struct node_set found = set_and(side, self->who);
+    struct node_set found = set_intersect(side, self->nodes);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const bool is_retired =
             set_has(self->retired, node) && recovery_unready_reason(state, node, now_us) != NULL;
@@ -79,30 +80,31 @@ static struct node_set members_to_check(const struct monitor *monitor, struct no
 /* An action can remove its target, or stop a node that works.  On any other node it is a repair. */
 static void on_action(struct member_check *self, const struct state *state,
                       const struct command *command) {
-    self->retired = set_or(self->retired, command->target);
+    self->retired = set_union(self->retired, command->target);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const bool works = recovery_unready_reason(state, node, state->now_us) == NULL &&
-                           !text_equal(state->node[node].role_name, "spare");
-        if (set_has(command->who, node))
+        const bool is_in_service = recovery_unready_reason(state, node, state->now_us) == NULL &&
+                                   !text_equal(state->node[node].role_name, "spare");
+        if (set_has(command->nodes, node))
             self->retired =
-                works ? set_with(self->retired, node) : set_without(self->retired, node);
+                is_in_service ? set_with(self->retired, node) : set_without(self->retired, node);
     }
 }
 
 static void on_command(struct member_check *self, const struct state *state,
                        const struct command *command) {
     if (command->kind == COMMAND_DISK) {
-        self->bad_disks = command_is_repair(command) ? set_minus(self->bad_disks, command->who)
-                                                     : set_or(self->bad_disks, command->who);
+        self->bad_disks = command_is_repair(command) ? set_minus(self->bad_disks, command->nodes)
+                                                     : set_union(self->bad_disks, command->nodes);
     } else if (command_ends_component(command)) {
-        self->left_down = set_or(self->left_down, command->who);
+        self->left_down = set_union(self->left_down, command->nodes);
     } else if (command->kind == COMMAND_REVIVE) {
-        self->left_down = set_minus(self->left_down, command->who);
-    } else if (action_of(command) != NULL && !text_equal(action_of(command), VERB_RESIGN)) {
+        self->left_down = set_minus(self->left_down, command->nodes);
+    } else if (command_action(command) != NULL &&
+               !text_equal(command_action(command), VERB_RESIGN)) {
         on_action(self, state, command);
     } else if (system_command_kind(command) == SYSTEM_COMMAND_CHECK_MEMBERS) {
         self->stage = MEMBER_CHECK_NEEDS_LEADER;
-        self->who = command->who;
+        self->nodes = command->nodes;
         self->requested_us = state->now_us;
     }
 }
@@ -128,7 +130,8 @@ static bool update(struct monitor *monitor, int64_t now_us) {
     return true;
 }
 
-void judge_members(struct monitor *monitor, const struct event *event, enum property property) {
+void member_checker_event(struct monitor *monitor, const struct event *event,
+                          enum property property) {
     struct member_check *self = &system_monitor(monitor)->members;
     (void)property;
     if (event->kind == EVENT_COMMAND)
@@ -148,7 +151,7 @@ static void describe_unhealthy(const struct monitor *monitor, struct text *out) 
     }
 }
 
-void judge_members_time(struct monitor *monitor, int64_t now_us) {
+void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     struct member_check *self = &system_monitor(monitor)->members;
     const struct system_setup *setup = system_setup(&monitor->header);
     if (self->stage != MEMBER_CHECK_WAITING)
@@ -156,30 +159,32 @@ void judge_members_time(struct monitor *monitor, int64_t now_us) {
 
     /* A revived follower that names no leader becomes ready without an event. */
     const bool has_leader = update(monitor, time_min(now_us, self->deadline_us));
-    int64_t again_us = TIME_NEVER;
-    (void)recovery_is_ready(&monitor->state, self->unhealthy, now_us, &again_us);
-    (void)violations_is_overdue(&monitor->found, again_us);
+    int64_t next_check_us = TIME_NEVER;
+    (void)recovery_is_ready(&monitor->state, self->unhealthy, now_us, &next_check_us);
+    (void)violations_is_overdue(&monitor->found, next_check_us);
     if (self->stage != MEMBER_CHECK_WAITING ||
         !violations_is_overdue(&monitor->found, self->deadline_us))
         return;
 
-    if (!has_leader || (setup->is_failover_assumed && setup->given_patience_us == 0)) {
+    if (!has_leader || (setup->is_failover_assumed && setup->configured_wait_timeout_us == 0)) {
         self->stage = MEMBER_CHECK_INCONCLUSIVE;
         return;
     }
 
     struct text text =
-        violations_add_overdue(&monitor->found, self->deadline_us, PROPERTY_M1, "after %s, ",
-                               short_seconds(self->deadline_us - self->from_us).data);
+        violations_add_overdue(&monitor->found, self->deadline_us, PROPERTY_HEALTHY_MEMBERS,
+                               "after %s, ", short_seconds(self->deadline_us - self->from_us).data);
     describe_unhealthy(monitor, &text);
     self->stage = MEMBER_CHECK_DECIDED;
 }
 
-struct timed_failure judge_members_span(const struct monitor *monitor) {
+struct timed_failure member_checker_timed_failure(const struct monitor *monitor) {
     const struct member_check *self = &system_monitor(monitor)->members;
-    if (!set_is_empty(set_and(self->unhealthy, health_broken(&monitor->state, self->deadline_us))))
+    if (!set_is_empty(
+            set_intersect(self->unhealthy, health_broken(&monitor->state, self->deadline_us))))
         return TIMED_FAILURE_CERTAIN;
-    return judge_busy_missed(self->deadline_us - self->from_us, self->deadline_us, OVERDUE_UNSEEN);
+    return timed_failure_from_limit(self->deadline_us - self->from_us, self->deadline_us,
+                                    OVERDUE_UNTRACKED);
 }
 
 /* ---- at the end of a run ---- */
@@ -189,39 +194,39 @@ static bool decides_verdict(const struct monitor *monitor) {
     return monitor->verdict.exit != EXIT_VIOLATED && monitor->gave_up[0] == '\0';
 }
 
-int64_t judge_members_open_us(const struct monitor *monitor) {
+int64_t member_checker_pending_until_us(const struct monitor *monitor) {
     const struct member_check *self = &system_monitor(monitor)->members;
     return self->stage == MEMBER_CHECK_WAITING && decides_verdict(monitor) ? self->deadline_us
                                                                            : TIME_PAST;
 }
 
-static bool lacks_evidence(const struct monitor *monitor) {
+static bool is_undecided(const struct monitor *monitor) {
     const enum member_check_stage stage = system_monitor(monitor)->members.stage;
     return (stage == MEMBER_CHECK_WAITING || stage == MEMBER_CHECK_INCONCLUSIVE) &&
            decides_verdict(monitor);
 }
 
-void judge_members_unjudged(const struct monitor *monitor, struct unjudged *out) {
-    static const struct own_reason not_healthy = {
-        .words = "the run ended before all were healthy",
+void member_checker_unchecked(const struct monitor *monitor, struct unchecked *out) {
+    static const struct custom_unchecked_reason not_healthy = {
+        .text = "the run ended before all were healthy",
         .forbids_pass = true,
-        .doubt = "a member was not healthy yet; --set patience=DUR sets the deadline",
+        .inconclusive_text = "a member was not healthy yet; --set patience=DUR sets the deadline",
     };
-    if (!lacks_evidence(monitor) || (out->own != NULL && out->own->forbids_pass))
+    if (!is_undecided(monitor) || (out->custom != NULL && out->custom->forbids_pass))
         return;
 
     /* There is room for one such reason, and this one decides the verdict. */
     for (enum property i = 0; i < PROPERTY_COUNT; i++) {
-        if (out->why[i] == UNJUDGED_OWN)
-            out->why[i] = UNJUDGED_NOT;
+        if (out->reason[i] == UNCHECKED_CUSTOM)
+            out->reason[i] = UNCHECKED_NONE;
     }
 
-    out->why[PROPERTY_M1] = UNJUDGED_OWN;
-    out->own = &not_healthy;
+    out->reason[PROPERTY_HEALTHY_MEMBERS] = UNCHECKED_CUSTOM;
+    out->custom = &not_healthy;
 }
 
-bool judge_members_hint(const struct monitor *monitor, struct text *out) {
-    if (!lacks_evidence(monitor))
+bool member_checker_hint(const struct monitor *monitor, struct text *out) {
+    if (!is_undecided(monitor))
         return false;
 
     describe_unhealthy(monitor, out);

@@ -22,7 +22,7 @@ struct member_check {
         MEMBER_CHECK_DECIDED,
         MEMBER_CHECK_INCONCLUSIVE,
     } stage;
-    struct node_set who, unhealthy;
+    struct node_set nodes, unhealthy;
     struct node_set retired;   /* an action may have taken them out of service */
     struct node_set left_down; /* a command has ended their server or manager, without `revive` */
     struct node_set bad_disks; /* slow ones included */
@@ -31,11 +31,12 @@ struct member_check {
 };
 
 /* See property_info.check(). */
-void judge_members(struct monitor *monitor, const struct event *event, enum property property);
+void member_checker_event(struct monitor *monitor, const struct event *event,
+                          enum property property);
 
-/* These are its parts of the functions in struct subject_judge. */
-void judge_members_time(struct monitor *monitor, int64_t now_us);
-struct timed_failure judge_members_span(const struct monitor *monitor);
-int64_t judge_members_open_us(const struct monitor *monitor);
-void judge_members_unjudged(const struct monitor *monitor, struct unjudged *out);
-bool judge_members_hint(const struct monitor *monitor, struct text *out);
+/* These are its parts of the functions in struct subject_checker. */
+void member_checker_check_deadlines(struct monitor *monitor, int64_t now_us);
+struct timed_failure member_checker_timed_failure(const struct monitor *monitor);
+int64_t member_checker_pending_until_us(const struct monitor *monitor);
+void member_checker_unchecked(const struct monitor *monitor, struct unchecked *out);
+bool member_checker_hint(const struct monitor *monitor, struct text *out);

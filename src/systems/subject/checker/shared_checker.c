@@ -15,42 +15,44 @@
 
 /* A node may rightly exit over a disk that is wiped, full or failing.  It may notice that only
  * after the repair, so it is excused until the next fault. */
-static void note_damage(struct monitor *monitor, const struct command *command) {
+static void track_damage(struct monitor *monitor, const struct command *command) {
     struct node_set *bad = &system_monitor(monitor)->bad_disks;
     if (command->kind == COMMAND_DISK) {
-        *bad = command->is_full || command->fails ? set_or(*bad, command->who)
-                                                  : set_minus(*bad, command->who);
-        monitor->damaged = set_or(monitor->damaged, *bad);
+        *bad = command->is_full || command->fails ? set_union(*bad, command->nodes)
+                                                  : set_minus(*bad, command->nodes);
+        monitor->damaged = set_union(monitor->damaged, *bad);
     } else if (command->kind == COMMAND_WIPE) {
-        monitor->damaged = set_or(monitor->damaged, command->who);
+        monitor->damaged = set_union(monitor->damaged, command->nodes);
     } else if (command_disturbs(command) && !command_has(command, ENDS_FAULT)) {
-        monitor->damaged = set_or(*bad, state_wiped(&monitor->state));
+        monitor->damaged = set_union(*bad, state_wiped(&monitor->state));
     }
 }
 
-void system_judge_before(struct monitor *monitor, const struct event *event) {
+void shared_checker_before(struct monitor *monitor, const struct event *event) {
     if (event->kind == EVENT_COMMAND)
-        note_damage(monitor, &event->command);
+        track_damage(monitor, &event->command);
     if (system_setup(&monitor->header)->counts_impacts)
-        idle_faults_event(&system_monitor(monitor)->idle_faults, &monitor->state, event);
+        ineffective_faults_event(&system_monitor(monitor)->ineffective_faults, &monitor->state,
+                                 event);
 
-    if (action_went_wrong(event) && state_is_ready(&monitor->state)) {
-        struct text warning = text_in(monitor->warning, sizeof monitor->warning);
+    if (action_has_failed(event) && state_is_ready(&monitor->state)) {
+        struct text warning = text_init(monitor->warning, sizeof monitor->warning);
         text_add(&warning, note_info[NOTE_WARNING].label);
         action_describe_event(event, &warning);
     }
 }
 
-bool system_judge_hint(const struct monitor *monitor, struct text *out) {
-    if (judge_members_hint(monitor, out) || hint_at_misnamed_role(monitor, out))
+bool shared_checker_hint(const struct monitor *monitor, struct text *out) {
+    if (member_checker_hint(monitor, out) || hint_misnamed_role(monitor, out))
         return true;
     if (monitor->warning[0] == '\0')
-        return hint_at_voters(monitor, out);
+        return hint_non_voters(monitor, out);
 
     text_add(out, monitor->warning);
     return true;
 }
 
-void system_judge_idle_faults(const struct monitor *monitor, int64_t now_us, struct text *out) {
-    idle_faults_describe(&system_monitor(monitor)->idle_faults, now_us, out);
+void shared_checker_ineffective_faults(const struct monitor *monitor, int64_t now_us,
+                                       struct text *out) {
+    ineffective_faults_describe(&system_monitor(monitor)->ineffective_faults, now_us, out);
 }

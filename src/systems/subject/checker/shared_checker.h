@@ -16,7 +16,7 @@
 
 /* What they add to the monitor. */
 struct system_monitor {
-    struct idle_faults idle_faults;
+    struct ineffective_faults ineffective_faults;
     struct member_check members;
     struct node_set bad_disks;        /* they are full, or fail */
     struct node_set may_replace_data; /* by an action that is running */
@@ -24,9 +24,9 @@ struct system_monitor {
     struct overlap_sum writers; /* the times in which two leaders acknowledged writes, … */
     int64_t summed_us;          /* … and how much of their total it has taken */
     bool has_reported_split;
-    uint64_t reported_lost;         /* how many lost writes have been reported */
-    struct stale_stretch too_stale; /* the longest over `max-stale` since the last READ; or zero */
-    int64_t reported_stale_us;      /* when the last such stretch that was reported ended */
+    uint64_t reported_lost;          /* how many lost writes have been reported */
+    struct stale_interval too_stale; /* the longest over `max-stale` since the last READ; or zero */
+    int64_t reported_stale_us;       /* when the last such stretch that was reported ended */
 
     uint64_t long_app_outage, overdue_app_outage; /* the numbers of the last that were reported */
     int64_t reported_lost_jobs;
@@ -41,13 +41,14 @@ struct system_monitor {
     uint32_t reported_token;  /* the number of the last wrong one */
     uint32_t reported_skips;  /* see `failure` in struct job_skip */
 };
-OWN_FITS(struct system_monitor, struct monitor);
-#define system_monitor(monitor) OWN_DATA(struct system_monitor, monitor)
+PRIVATE_DATA_FITS(struct system_monitor, struct monitor);
+#define system_monitor(monitor) PRIVATE_DATA(struct system_monitor, monitor)
 
 /* Notes damaged disks, faults that touch nothing, and actions that go wrong.  The state lacks the
  * event as yet. */
-void system_judge_before(struct monitor *monitor, const struct event *event);
+void shared_checker_before(struct monitor *monitor, const struct event *event);
 /* Explains why no node seems to lead, or repeats the last warning.  False: there is no hint. */
-bool system_judge_hint(const struct monitor *monitor, struct text *out);
-/* Warns of the faults that have touched nothing; see idle_faults_describe(). */
-void system_judge_idle_faults(const struct monitor *monitor, int64_t now_us, struct text *out);
+bool shared_checker_hint(const struct monitor *monitor, struct text *out);
+/* Warns of the faults that have touched nothing; see ineffective_faults_describe(). */
+void shared_checker_ineffective_faults(const struct monitor *monitor, int64_t now_us,
+                                       struct text *out);

@@ -26,21 +26,21 @@
 #include "systems/subject/checker/properties.h"
 #include "systems/subject/trace/writes.h"
 
-enum { OVERLAPS_LEAST = 3 }; /* so many are no accident */
+enum { SYSTEMATIC_OVERLAPS_MIN = 3 }; /* so many are no accident */
 
 static int64_t limit_us(const struct monitor *monitor) {
-    const int64_t given_us = monitor->header.programs.overlap_us;
-    return given_us > 0 ? given_us : WORK_OVERLAP_US;
+    const int64_t configured_us = monitor->header.programs.overlap_us;
+    return configured_us > 0 ? configured_us : WORK_OVERLAP_US;
 }
 
 /* Is most of the work under this lock done by several copies at once?  Short jobs that nothing
  * keeps apart would take hours to add up to the default of --overlap. */
-static bool keeps_nobody_out(const struct monitor *monitor, uint8_t lock) {
+static bool is_lock_ineffective(const struct monitor *monitor, uint8_t lock) {
     const struct work *work = &system_state(&monitor->state)->work;
-    if (!work->is_belief || work->groups.has_job || limit_us(monitor) > WORK_OVERLAP_US)
+    if (!work->uses_begin_end || work->groups.has_job || limit_us(monitor) > WORK_OVERLAP_US)
         return false;
 
-    return work->overlap_count >= OVERLAPS_LEAST &&
+    return work->overlap_count >= SYSTEMATIC_OVERLAPS_MIN &&
            work->lock[lock].split_us > work->lock[lock].busy_us / 2;
 }
 
@@ -52,12 +52,12 @@ static bool is_reported(const struct monitor *monitor, uint8_t lock,
            (last->overlap > 0 && last->fault_us == sum->fault_us);
 }
 
-static void judge_overlaps(struct monitor *monitor, uint8_t lock, int64_t known_us) {
+static void check_lock_overlaps(struct monitor *monitor, uint8_t lock, int64_t known_us) {
     const struct work *work = &system_state(&monitor->state)->work;
     const struct work_overlap overlap = work_overlap_at(work, lock, known_us);
     const struct overlap_sum sum = work_sum_at(work, lock, known_us);
-    const bool lacks_lock = keeps_nobody_out(monitor, lock);
-    const bool any_fails = lacks_lock || limit_us(monitor) == OVERLAP_ANY_US;
+    const bool has_no_exclusion = is_lock_ineffective(monitor, lock);
+    const bool any_fails = has_no_exclusion || limit_us(monitor) == OVERLAP_ANY_US;
     const int64_t deadline_us =
         overlap.from_us + (any_fails ? 0 : time_max(limit_us(monitor) - sum.earlier_us, 0));
     if (is_reported(monitor, lock, &sum))
@@ -67,22 +67,23 @@ static void judge_overlaps(struct monitor *monitor, uint8_t lock, int64_t known_
         return;
     }
 
-    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_S2,
+    struct text text = violations_add_overdue(&monitor->found, deadline_us, PROPERTY_SINGLE_LEADER,
                                               "%s work at once", short_names(overlap.nodes).data);
     work_add_lock(work->lock[lock].name, &text);
-    if (lacks_lock)
+    if (has_no_exclusion)
         text_add(&text, ", and most of the work is done by several at once");
     else if (!any_fails)
-        text_addf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_WORDS : " for",
+        text_addf(&text, "%s more than %s", sum.earlier_us > 0 ? OVERLAP_SUM_TEXT : " for",
                   short_time(limit_us(monitor)).data);
 
-    struct system_monitor *own = system_monitor(monitor);
-    own->reported_sum[lock] = (struct reported_sum){ overlap.number, sum.fault_us };
-    own->fails_at_any_length = any_fails;
-    own->uncounted_us = work_cost_of_lock(work, lock, known_us).split_us - overlap_sum_us(&sum);
+    struct system_monitor *checker = system_monitor(monitor);
+    checker->reported_sum[lock] = (struct reported_sum){ overlap.number, sum.fault_us };
+    checker->fails_at_any_length = any_fails;
+    checker->uncounted_us =
+        work_metrics_of_lock(work, lock, known_us).split_us - overlap_sum_us(&sum);
 }
 
-void judge_work_overlaps(struct monitor *monitor, int64_t now_us) {
+void work_checker_overlaps(struct monitor *monitor, int64_t now_us) {
     const struct work *work = &system_state(&monitor->state)->work;
     /* An overlap during the start counts, once it is clear that the service can be judged. */
     if (work->ready_us == TIME_NEVER || work->overlap_count == 0)
@@ -90,13 +91,14 @@ void judge_work_overlaps(struct monitor *monitor, int64_t now_us) {
 
     /* The line that has ended a belief in time may not have become an event yet. */
     for (uint8_t lock = 0; lock < work->lock_count; lock++)
-        judge_overlaps(monitor, lock, now_us - WORK_LAG_US);
+        check_lock_overlaps(monitor, lock, now_us - WORK_LAG_US);
 }
 
-void judge_tokens(struct monitor *monitor, const struct event *event, enum property property) {
+void work_checker_tokens(struct monitor *monitor, const struct event *event,
+                         enum property property) {
     const struct system_state *state = system_state(&monitor->state);
     uint32_t *reported = &system_monitor(monitor)->reported_token;
-    if (monitor_is_comment(event) || state->work.ready_us == TIME_NEVER ||
+    if (monitor_is_annotation(event) || state->work.ready_us == TIME_NEVER ||
         state->tokens.wrong.number == *reported)
         return;
 
@@ -105,112 +107,115 @@ void judge_tokens(struct monitor *monitor, const struct event *event, enum prope
     *reported = state->tokens.wrong.number;
 }
 
-void judge_work_begin(struct monitor *monitor) {
+void work_checker_begin(struct monitor *monitor) {
     if (programs_print_work(&monitor->header.programs))
         monitor->programs.overlap_us = TIME_NEVER;
 }
 
 /* That no copy works while the store is away is not the service's fault. */
-static void excuse_downtime(struct monitor *monitor, int64_t now_us) {
-    if (state_store_is_away(&monitor->state))
-        monitor->excused_us = TIME_NEVER;
+static void exempt_store_downtime(struct monitor *monitor, int64_t now_us) {
+    if (state_store_is_unavailable(&monitor->state))
+        monitor->exempt_until_us = TIME_NEVER;
     else
-        monitor->excused_us = time_min(monitor->excused_us, now_us);
+        monitor->exempt_until_us = time_min(monitor->exempt_until_us, now_us);
 }
 
-static void after(struct monitor *monitor, const struct event *event) {
-    excuse_downtime(monitor, event->t_us);
-    judge_programs_event(monitor, event);
-    if (!monitor_is_comment(event))
-        judge_work_overlaps(monitor, event->t_us);
+static void after_event(struct monitor *monitor, const struct event *event) {
+    exempt_store_downtime(monitor, event->t_us);
+    program_checker_event(monitor, event);
+    if (!monitor_is_annotation(event))
+        work_checker_overlaps(monitor, event->t_us);
 }
 
-void judge_work_time(struct monitor *monitor, int64_t now_us) {
+void work_checker_check_deadlines(struct monitor *monitor, int64_t now_us) {
     const struct state *state = &monitor->state;
-    judge_programs_time(monitor, now_us);
-    judge_work_overlaps(monitor, now_us);
-    judge_jobs_time(monitor, now_us);
+    program_checker_time(monitor, now_us);
+    work_checker_overlaps(monitor, now_us);
+    job_checker_check_deadlines(monitor, now_us);
 
     /* An outage has lasted for a while when it shows, so O1 (downtime limit) may be due at once. */
-    if (monitor->header.max_downtime_us != 0 && state_goes_by_work(state) && state_is_ready(state))
+    if (monitor->header.max_downtime_us != 0 && state_is_measured_by_work(state) &&
+        state_is_ready(state))
         (void)violations_is_overdue(&monitor->found, state_availability(state, now_us).until_us);
 }
 
-struct timed_failure judge_work_span(const struct monitor *monitor, const struct event *violation) {
+struct timed_failure work_checker_timed_failure(const struct monitor *monitor,
+                                                const struct event *violation) {
     const int64_t every_us = system_setup(&monitor->header)->every_us;
-    if (violation->property == PROPERTY_J2)
-        return judge_busy_missed(every_us, event_violated_us(violation) + every_us, OVERDUE_UNSEEN);
-    if (violation->property != PROPERTY_S2)
-        return judge_programs_span(monitor, violation);
+    if (violation->property == PROPERTY_AT_LEAST_ONCE)
+        return timed_failure_from_limit(every_us, event_violated_us(violation) + every_us,
+                                        OVERDUE_UNTRACKED);
+    if (violation->property != PROPERTY_SINGLE_LEADER)
+        return program_checker_span(monitor, violation);
     if (system_monitor(monitor)->fails_at_any_length)
         return TIMED_FAILURE_CERTAIN;
 
-    struct timed_failure failure =
-        judge_busy_missed(limit_us(monitor), event_violated_us(violation), OVERDUE_SPLIT_TOTAL);
+    struct timed_failure failure = timed_failure_from_limit(
+        limit_us(monitor), event_violated_us(violation), OVERDUE_SPLIT_BRAIN_TOTAL);
     failure.uncounted_us = system_monitor(monitor)->uncounted_us;
     return failure;
 }
 
 /* ---- at the end of a run ---- */
 
-int64_t judge_work_open_us(const struct monitor *monitor, int64_t asked_us) {
+int64_t work_checker_pending_until_us(const struct monitor *monitor, int64_t planned_end_us) {
     const struct work *work = &system_state(&monitor->state)->work;
-    int64_t open_us =
-        time_max(judge_programs_open_us(monitor, asked_us), judge_reading_due_us(monitor));
-    open_us = time_max(open_us, judge_jobs_open_us(monitor, asked_us));
+    int64_t until_us = time_max(program_checker_pending_until_us(monitor, planned_end_us),
+                                write_checker_read_back_deadline_us(monitor));
+    until_us = time_max(until_us, job_checker_pending_until_us(monitor, planned_end_us));
     if (set_is_empty(work_split_at(work, monitor->state.now_us)))
-        return open_us;
+        return until_us;
 
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         const struct work_overlap *overlap = &work->lock[lock].overlap;
         const struct overlap_sum sum = work_sum_at(work, lock, monitor->state.now_us);
-        if (!is_reported(monitor, lock, &sum) && overlap->from_us <= asked_us)
-            open_us = time_max(open_us, overlap->from_us + limit_us(monitor) +
-                                            work_idle_us(work, lock) + 2 * WORK_LAG_US);
+        if (!is_reported(monitor, lock, &sum) && overlap->from_us <= planned_end_us)
+            until_us = time_max(until_us, overlap->from_us + limit_us(monitor) +
+                                              work_idle_us(work, lock) + 2 * WORK_LAG_US);
     }
 
-    return open_us;
+    return until_us;
 }
 
-static struct unjudged unjudged(const struct monitor *monitor, int64_t now_us) {
-    struct unjudged out = judge_programs_unjudged(monitor, now_us);
+static struct unchecked find_unchecked(const struct monitor *monitor, int64_t now_us) {
+    struct unchecked out = program_checker_unchecked(monitor, now_us);
     if (state_is_ready(&monitor->state))
-        out.why[PROPERTY_S2] = UNJUDGED_NOT; /* work always has a limit */
-    judge_jobs_unjudged(monitor, &out);
+        out.reason[PROPERTY_SINGLE_LEADER] = UNCHECKED_NONE; /* work always has a limit */
+    job_checker_unchecked(monitor, &out);
 
     const struct writes *writes = &system_state(&monitor->state)->writes;
     if (header_limits_losses(&monitor->header) &&
         (writes->stores_nothing || !writes_are_checked(writes))) {
-        out.why[PROPERTY_W2] = UNJUDGED_OWN;
-        out.own = writes->stores_nothing ? &judge_no_data : &judge_not_read_back;
+        out.reason[PROPERTY_STORE_DURABILITY] = UNCHECKED_CUSTOM;
+        out.custom = writes->stores_nothing ? &unchecked_no_data : &unchecked_not_read_back;
     }
 
     return out;
 }
 
-static bool describe_breach(enum property property, const struct summary *summary,
-                            struct text *out) {
-    if (property == PROPERTY_S2)
+static bool describe_violation(enum property property, const struct summary *summary,
+                               struct text *out) {
+    if (property == PROPERTY_SINGLE_LEADER)
         text_addf(out, "%s worked at once", short_names(summary->split_nodes).data);
-    else if (property == PROPERTY_T1)
-        text_add(out, TOKENS_BREACH);
-    else if (property == PROPERTY_W2)
+    else if (property == PROPERTY_RISING_TOKENS)
+        text_add(out, TOKEN_VIOLATION_TEXT);
+    else if (property == PROPERTY_STORE_DURABILITY)
         text_add(out, "the store lost more acknowledged writes than --max-lost allows");
     else
-        return judge_jobs_describe_breach(property, summary, out);
+        return job_checker_describe_violation(property, summary, out);
 
     return true;
 }
 
-const struct subject_judge service_judge = {
-    .begin = judge_work_begin,
-    .before = system_judge_before,
-    .after = after,
-    .time = judge_work_time,
-    .span = judge_work_span,
-    .open_us = judge_work_open_us,
-    .unjudged = unjudged,
-    .hint = system_judge_hint,
-    .describe_breach = describe_breach,
-    .describe_idle_faults = system_judge_idle_faults,
+const struct subject_checker service_checker_ops = {
+    .begin = work_checker_begin,
+    .before = shared_checker_before,
+    .after = after_event,
+    .time = work_checker_check_deadlines,
+    .span = work_checker_timed_failure,
+    .pending_until_us = work_checker_pending_until_us,
+    .unchecked = find_unchecked,
+    .hint = shared_checker_hint,
+    .describe_violation = describe_violation,
+    .describe_ineffective_faults = shared_checker_ineffective_faults,
 };

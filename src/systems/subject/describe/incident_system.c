@@ -50,59 +50,65 @@ static int kind_of_action(const struct event *event) {
 }
 
 /* Adds what an action or a component does.  The steps that run once belong to the start. */
-static void add_action(struct story *self, const struct state *before, const struct event *event) {
+static void add_action(struct incident *self, const struct state *before,
+                       const struct event *event) {
     const int kind = kind_of_action(event);
-    struct text words = text_local(EVENT_TEXT_BYTES);
+    struct text text = text_local(EVENT_TEXT_BYTES);
     if (!state_is_ready(before))
         return;
 
-    struct story_step *step =
-        causes_add_nodes(self, NULL, before, kind, event->t_us, set_of(event->node));
-    step->hits_leader &= story_step_has(step, IS_CAUSE);
-    action_describe_event(event, &words);
-    steps_quote(step, words.data);
+    struct incident_step *step =
+        incident_causes_add_nodes(self, NULL, before, kind, event->t_us, set_of(event->node));
+    step->affects_leader &= incident_step_has(step, IS_CAUSE);
+    action_describe_event(event, &text);
+    incident_step_set_text(step, text.data);
 }
 
-static void add_fence(struct story *self, const struct state *before, const struct event *event) {
+static void add_fence(struct incident *self, const struct state *before,
+                      const struct event *event) {
     const int kind =
         system_event(event)->fence_action == FENCE_ON ? SYSTEM_STEP_POWER_ON : SYSTEM_STEP_FENCE;
-    struct story_step *step = steps_add(self, before, kind, event->t_us, event->node);
-    struct text words = text_local(EVENT_TEXT_BYTES);
+    struct incident_step *step = incident_add_step(self, before, kind, event->t_us, event->node);
+    struct text text = text_local(EVENT_TEXT_BYTES);
 
     step->other = system_event(event)->fenced_by;
-    event_describe(event, &before->elect, &words);
-    steps_quote(step, words.data);
+    event_describe(event, &before->elect, &text);
+    incident_step_set_text(step, text.data);
 }
 
-static void add_exec(struct story *self, const struct state *before, const struct event *event) {
-    steps_quote(steps_add(self, before, SYSTEM_STEP_EXEC, event->t_us, event->node),
-                event->own_text);
+static void add_exec(struct incident *self, const struct state *before, const struct event *event) {
+    incident_step_set_text(
+        incident_add_step(self, before, SYSTEM_STEP_EXEC, event->t_us, event->node),
+        event->custom_text);
 }
 
-static void add_reset(struct story *self, const struct state *before, const struct event *event) {
+static void add_reset(struct incident *self, const struct state *before,
+                      const struct event *event) {
     const uint8_t one = event->command.from, other = event->command.to;
-    struct story_step *step = steps_joinable(self, before, SYSTEM_STEP_RESET, event->t_us);
-    step = causes_add_command(self, step, before, SYSTEM_STEP_RESET, event->t_us);
+    struct incident_step *step =
+        incident_mergeable_step(self, before, SYSTEM_STEP_RESET, event->t_us);
+    step = incident_causes_add_command(self, step, before, SYSTEM_STEP_RESET, event->t_us);
     step->link[one] = set_with(step->link[one], other);
     step->link[other] = set_with(step->link[other], one);
 }
 
-static void add_rule(struct story *self, const struct state *before, const struct event *event) {
+static void add_rule(struct incident *self, const struct state *before, const struct event *event) {
     const struct command *command = &event->command;
     const int kind = system_command_kind(command) == SYSTEM_COMMAND_BLOCK ? SYSTEM_STEP_BLOCK
                                                                           : SYSTEM_STEP_UNBLOCK;
-    struct text packets = text_local(STORY_TEXT_BYTES);
+    struct text packets = text_local(INCIDENT_TEXT_BYTES);
     packet_filter_describe(command, &packets);
 
-    struct story_step *step = steps_joinable(self, before, kind, event->t_us);
+    struct incident_step *step = incident_mergeable_step(self, before, kind, event->t_us);
     if (step != NULL && !text_equal(step->text, packets.data))
         step = NULL;
 
-    step = causes_add_nodes(self, step, before, kind, event->t_us, command->who);
+    step = incident_causes_add_nodes(self, step, before, kind, event->t_us, command->nodes);
     text_copy(step->text, sizeof step->text, packets.data);
 }
 
-void system_story_cause(struct story *self, const struct state *before, const struct event *event) {
+void system_incident_cause(struct incident *self, const struct state *before,
+                           const struct event *event) {
     if (event->kind == EVENT_COMMAND && !state_reflects(before, &event->command)) {
         if (system_command_kind(&event->command) == SYSTEM_COMMAND_RESET)
             add_reset(self, before, event);
@@ -127,70 +133,76 @@ void system_story_cause(struct story *self, const struct state *before, const st
 
 /* Adds that acknowledged writes are lost, as damage.  An incident has one such step, with their
  * total.  It moves to the time at which the last of them were found missing. */
-static void add_lost(struct story *self, const struct state *before, const struct event *event) {
-    struct story_step step = steps_make(before, SYSTEM_STEP_LOST, event->t_us, NODE_NONE);
-    const int known = steps_first(self, SYSTEM_STEP_LOST, 0);
+static void add_lost(struct incident *self, const struct state *before, const struct event *event) {
+    struct incident_step step =
+        incident_step_make(before, SYSTEM_STEP_LOST, event->t_us, NODE_NONE);
+    const int known = incident_first_step(self, SYSTEM_STEP_LOST, 0);
     if (known >= 0) {
-        step = self->step[known];
-        steps_remove(self, &self->step[known]);
-        steps_join(&step, before, SET_EMPTY, event->t_us);
+        step = self->steps[known];
+        incident_remove_step(self, &self->steps[known]);
+        incident_step_merge(&step, before, SET_EMPTY, event->t_us);
     }
 
     step.amount += system_event(event)->write_count;
-    steps_insert(self, step);
+    incident_insert_step(self, step);
 }
 
 /* Adds stale reads, as damage.  An incident has one such step for each node that has served any,
  * and one for those whose server is not known. */
-static void add_stale(struct story *self, const struct state *before, const struct event *event) {
-    const struct stale_stretch stretch = stale_stretch_of(event);
-    struct story_step step = steps_make(before, SYSTEM_STEP_STALE, event->t_us, stretch.server);
+static void add_stale(struct incident *self, const struct state *before,
+                      const struct event *event) {
+    const struct stale_interval interval = stale_interval_of(event);
+    struct incident_step step =
+        incident_step_make(before, SYSTEM_STEP_STALE, event->t_us, interval.server);
     uint32_t reads = system_event(event)->read_count;
 
-    for (struct story_step *known = self->step; known < self->step + self->count; known++) {
-        if (known->kind != SYSTEM_STEP_STALE || known->node != stretch.server)
+    for (struct incident_step *known = self->steps; known < self->steps + self->count; known++) {
+        if (known->kind != SYSTEM_STEP_STALE || known->node != interval.server)
             continue;
 
         step = *known;
-        reads += step.times;
-        steps_remove(self, known);
-        steps_join(&step, before, SET_EMPTY, event->t_us);
+        reads += step.repeat_count;
+        incident_remove_step(self, known);
+        incident_step_merge(&step, before, SET_EMPTY, event->t_us);
         break;
     }
 
-    step.times = reads;
-    step.amount = time_max(step.amount, stale_length_us(&stretch));
-    steps_insert(self, step);
+    step.repeat_count = reads;
+    step.amount = time_max(step.amount, stale_length_us(&interval));
+    incident_insert_step(self, step);
 }
 
 /* Adds a split brain, as damage, when the clients first report writes that two leaders acknowledged
  * at the same time.  They report in batches, so the step is dated back to when that began. */
-static void on_acknowledged(struct story *self, const struct state *before,
+static void on_acknowledged(struct incident *self, const struct state *before,
                             const struct event *event) {
-    struct write_rivalry overlap;
+    struct write_conflict overlap;
     if (!system_state(before)->has_clients || self->count == 0 ||
-        steps_first(self, STORY_SPLIT_BRAIN, 0) >= 0 ||
+        incident_first_step(self, INCIDENT_SPLIT_BRAIN, 0) >= 0 ||
         !writes_show_two_leaders(&system_state(before)->writes, event, &overlap))
         return;
 
-    struct story_step step =
-        steps_make(before, STORY_SPLIT_BRAIN, time_max(overlap.from_us, self->began_us), NODE_NONE);
-    step.who = overlap.nodes;
-    step.own_info = &step_both_acknowledge;
-    steps_insert(self, step);
+    struct incident_step step = incident_step_make(
+        before, INCIDENT_SPLIT_BRAIN, time_max(overlap.from_us, self->began_us), NODE_NONE);
+    step.nodes = overlap.nodes;
+    step.custom_info = &step_both_acknowledge;
+    incident_insert_step(self, step);
 }
 
-static void add_lacks(struct story *self, const struct state *before, const struct event *event) {
-    struct story_step step = steps_make(before, SYSTEM_STEP_LACKS, event->t_us, event->node);
+static void add_missing_writes(struct incident *self, const struct state *before,
+                               const struct event *event) {
+    struct incident_step step =
+        incident_step_make(before, SYSTEM_STEP_MISSING_WRITES, event->t_us, event->node);
     step.amount = system_event(event)->write_count;
     if (step.amount > 0)
-        steps_insert(self, step);
+        incident_insert_step(self, step);
 }
 
-bool system_story_event(struct story *self, const struct state *before, const struct event *event) {
+bool system_incident_event(struct incident *self, const struct state *before,
+                           const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
     const bool has_node = event->node < before->elect.nodes;
-    system_story_cause(self, before, event);
+    system_incident_cause(self, before, event);
 
     if (kind == SYSTEM_EVENT_LOST)
         add_lost(self, before, event);
@@ -198,9 +210,9 @@ bool system_story_event(struct story *self, const struct state *before, const st
         add_stale(self, before, event);
     if (kind == SYSTEM_EVENT_ACKNOWLEDGED && has_node)
         on_acknowledged(self, before, event);
-    if (kind == SYSTEM_EVENT_LACKS && has_node)
-        add_lacks(self, before, event);
+    if (kind == SYSTEM_EVENT_MISSING_WRITES && has_node)
+        add_missing_writes(self, before, event);
 
     /* W1 (durability) is told by the step of the lost writes. */
-    return event->kind == EVENT_VIOLATION && event->property == PROPERTY_W1;
+    return event->kind == EVENT_VIOLATION && event->property == PROPERTY_DURABILITY;
 }

@@ -8,6 +8,8 @@
 #include "core/trace/state.h"
 
 /* Adds the step for a fault, an action or the like, which a service can have, too. */
-void system_story_cause(struct story *self, const struct state *before, const struct event *event);
-/* See struct subject_tell. */
-bool system_story_event(struct story *self, const struct state *before, const struct event *event);
+void system_incident_cause(struct incident *self, const struct state *before,
+                           const struct event *event);
+/* See struct subject_describe. */
+bool system_incident_event(struct incident *self, const struct state *before,
+                           const struct event *event);

@@ -26,33 +26,35 @@ void log_lines_event(struct log_lines *self, const struct event *event) {
     if (event->node >= NODES_MAX || (kind != SYSTEM_EVENT_LOG && kind != SYSTEM_EVENT_SERVER_EXIT))
         return;
 
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     struct recent_line line = { .last_us = event->t_us, .count = 1 };
     if (kind == SYSTEM_EVENT_LOG) {
-        line.count = own->line_count;
-        line.key = own->line_key;
+        line.count = payload->line_count;
+        line.key = payload->line_key;
         text_copy(line.text, sizeof line.text, logged_line(event)->text);
     } else {
-        text_format(line.text, sizeof line.text, "exited with status %u%s%s", own->exit_status,
-                    event->own_text[0] != '\0' ? ": " : "", event->own_text);
+        text_format(line.text, sizeof line.text, "exited with status %u%s%s", payload->exit_status,
+                    event->custom_text[0] != '\0' ? ": " : "", event->custom_text);
         line.key = (uint32_t)hash_string(line.text) | 1;
     }
 
     add_line(&self->node[event->node], line);
 }
 
-void log_lines_why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out) {
+void log_lines_explain_node(const struct view *view, uint8_t node, int64_t now_us,
+                            struct explanation *out) {
     const struct node_lines *lines = &system_view(view)->logs.node[node];
     (void)now_us;
     if (lines->count == 0)
-        why_answer(out, "no line of %s is recorded", node_name(node));
+        explanation_add_summary(out, "no line of %s is recorded", node_name(node));
     else if (lines->line[0].key != 0)
-        why_answer(out, "%s's latest lines on roles and problems, the newest first",
-                   node_name(node));
+        explanation_add_summary(out, "%s's latest lines on roles and problems, the newest first",
+                                node_name(node));
     else
-        why_answer(out, "%s's last lines, the newest first", node_name(node));
+        explanation_add_summary(out, "%s's last lines, the newest first", node_name(node));
 
     for (const struct recent_line *line = lines->line; line < lines->line + lines->count; line++)
-        why_fact(out, short_seconds(line->last_us).data, "%s%s", line->text,
-                 line->count > 1 ? text_temp(" (%s times)", short_count(line->count).data) : "");
+        explanation_add_fact(
+            out, short_seconds(line->last_us).data, "%s%s", line->text,
+            line->count > 1 ? text_temp(" (%s times)", short_count(line->count).data) : "");
 }

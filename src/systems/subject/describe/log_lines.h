@@ -31,4 +31,5 @@ struct log_lines {
 void log_lines_event(struct log_lines *self, const struct event *event);
 
 /* Adds what the node has logged so far to the empty answer *out. */
-void log_lines_why_node(const struct view *view, uint8_t node, int64_t now_us, struct why *out);
+void log_lines_explain_node(const struct view *view, uint8_t node, int64_t now_us,
+                            struct explanation *out);

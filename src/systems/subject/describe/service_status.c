@@ -23,7 +23,7 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/work.h"
 
-#define OVERLAP_TOLD_US (10 * US_PER_S) /* after its end, the status line still tells of it */
+#define OVERLAP_SHOWN_US (10 * US_PER_S) /* after its end, the status line still tells of it */
 
 /* ---- who works ---- */
 
@@ -34,14 +34,14 @@ struct node_set service_holders(const struct state *state, uint8_t lock, int64_t
 
     /* The lines of the last moment may still be on their way. */
     const struct node_set workers = work_workers(work, lock, now_us - WORK_LAG_US);
-    const struct node_set split = set_and(workers, summary_split_brain_at(state, now_us));
-    if (work->is_belief || leaders_are_several(split))
-        return work->is_belief ? workers : split;
+    const struct node_set split = set_intersect(workers, summary_split_brain_at(state, now_us));
+    if (work->uses_begin_end || leaders_are_several(split))
+        return work->uses_begin_end ? workers : split;
 
-    const struct work_stretch *stretch = work->lock[lock].stretch;
+    const struct work_interval *interval = work->lock[lock].interval;
     uint8_t latest = set_first(workers);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (set_has(workers, node) && stretch[node].last_us > stretch[latest].last_us)
+        if (set_has(workers, node) && interval[node].last_us > interval[latest].last_us)
             latest = node;
     }
 
@@ -51,7 +51,7 @@ struct node_set service_holders(const struct state *state, uint8_t lock, int64_t
 struct node_set service_workers(const struct state *state, int64_t now_us) {
     struct node_set workers = SET_EMPTY;
     for (uint8_t lock = 0; lock < system_state(state)->work.lock_count; lock++)
-        workers = set_or(workers, service_holders(state, lock, now_us));
+        workers = set_union(workers, service_holders(state, lock, now_us));
     return workers;
 }
 
@@ -70,7 +70,7 @@ void service_add_locks(const struct state *state, uint8_t node, int64_t now_us, 
 
 const struct work_lock *service_vacant_lock(const struct state *state, int64_t now_us) {
     const struct work *work = &system_state(state)->work;
-    const struct work_cost cost = work_cost(work, time_max(now_us, state->now_us));
+    const struct work_metrics cost = work_metrics(work, time_max(now_us, state->now_us));
     for (uint8_t lock = 0; lock < work->lock_count && cost.is_down; lock++) {
         if (work->lock[lock].last_us <= cost.last.from_us &&
             set_is_empty(service_holders(state, lock, now_us)))
@@ -93,7 +93,7 @@ enum node_status service_node_status(const struct state *state, uint8_t node, in
     return set_has(service_workers(state, now_us), node) ? STATUS_LEADER : STATUS_FOLLOWER;
 }
 
-const char *service_node_word(const struct state *state, uint8_t node, int64_t now_us) {
+const char *service_node_label(const struct state *state, uint8_t node, int64_t now_us) {
     const enum node_status status = service_node_status(state, node, now_us);
     if (status == STATUS_DOWN || status == STATUS_PAUSED)
         return status == STATUS_DOWN ? "down" : "paused";
@@ -108,9 +108,9 @@ const char *service_node_word(const struct state *state, uint8_t node, int64_t n
     return starts ? ROLE_NAME_STARTING : ROLE_NAME_STANDBY;
 }
 
-bool service_is_cut_off(const struct state *state, uint8_t node) {
+bool service_is_partitioned_from_store(const struct state *state, uint8_t node) {
     const struct node_set store = state_store(state);
-    return set_is_empty(set_and(store, cuts_mutual(&state->cuts, node)));
+    return set_is_empty(set_intersect(store, cuts_mutual(&state->cuts, node)));
 }
 
 /* Returns those of these nodes that have this role. */
@@ -125,63 +125,63 @@ static struct node_set with_role(const struct state *state, struct node_set amon
 }
 
 /* Returns what would bring these nodes back into play. */
-static enum remedy remedy_for(const struct state *state, struct node_set nodes) {
+static enum advice advice_for(const struct state *state, struct node_set nodes) {
     if (!set_is_empty(set_minus(nodes, state_live(state))))
-        return REMEDY_REVIVE;
-    if (!set_is_empty(set_minus(nodes, state_awake(state))))
-        return REMEDY_RESUME;
-    if (!set_is_empty(set_and(nodes, state_stuck_disks(state))))
-        return REMEDY_FREE;
-    return state_needs_heal(state) ? REMEDY_HEAL : REMEDY_NONE;
+        return ADVICE_REVIVE;
+    if (!set_is_empty(set_minus(nodes, state_running(state))))
+        return ADVICE_RESUME;
+    if (!set_is_empty(set_intersect(nodes, state_stuck_disks(state))))
+        return ADVICE_FIX_DISK;
+    return state_needs_heal(state) ? ADVICE_HEAL : ADVICE_NONE;
 }
 
-const char *service_store_trouble(const struct state *state, enum remedy *remedy) {
+const char *service_store_problem(const struct state *state, enum advice *advice) {
     const struct node_set store = state_store(state);
-    const struct node_set awake = set_and(store, state_awake(state));
+    const struct node_set running = set_intersect(store, state_running(state));
     const struct node_set starting =
-        set_or(with_role(state, awake, ROLE_NAME_STARTING), with_role(state, awake, ""));
-    const struct node_set silent = with_role(state, awake, ROLE_NAME_UNKNOWN);
-    if (remedy != NULL)
-        *remedy = remedy_for(state, store);
+        set_union(with_role(state, running, ROLE_NAME_STARTING), with_role(state, running, ""));
+    const struct node_set unresponsive = with_role(state, running, ROLE_NAME_UNKNOWN);
+    if (advice != NULL)
+        *advice = advice_for(state, store);
 
-    if (set_is_empty(set_and(store, state_live(state))))
+    if (set_is_empty(set_intersect(store, state_live(state))))
         return "is down";
-    if (set_is_empty(awake))
+    if (set_is_empty(running))
         return "is paused";
-    if (set_equal(awake, starting))
+    if (set_equal(running, starting))
         return "is starting";
-    if (set_equal(awake, set_or(starting, silent)))
+    if (set_equal(running, set_union(starting, unresponsive)))
         return "does not answer";
-    if (set_count(store) > 1 && set_is_empty(with_role(state, awake, ROLE_NAME_STORE_LEADER)))
+    if (set_count(store) > 1 && set_is_empty(with_role(state, running, ROLE_NAME_STORE_LEADER)))
         return "has no leader";
     return NULL;
 }
 
 /* Returns what stands between a copy and its work or its store, as in "A is paused"; or nothing. */
 static struct phrase obstacle_of(const struct state *state, uint8_t node, int64_t now_us) {
-    const int64_t unanswered_us = system_state(state)->work.copy[node].unanswered_us;
+    const int64_t unanswered_us = system_state(state)->work.instance[node].store_wait_since_us;
     if (!state->node[node].live)
-        return why_phrase("%s is down", node_name(node));
+        return phrase_format("%s is down", node_name(node));
     if (state->node[node].paused)
-        return why_phrase("%s is paused", node_name(node));
+        return phrase_format("%s is paused", node_name(node));
     if (unanswered_us != TIME_NEVER)
-        return why_phrase("%s has waited %s for the store", node_name(node),
-                          words_duration(time_minus(now_us, unanswered_us)).data);
-    if (service_is_cut_off(state, node))
-        return why_phrase("%s cannot reach the store", node_name(node));
+        return phrase_format("%s has waited %s for the store", node_name(node),
+                             compact_duration(time_minus(now_us, unanswered_us)).data);
+    if (service_is_partitioned_from_store(state, node))
+        return phrase_format("%s cannot reach the store", node_name(node));
     if (has_role(state, node, ROLE_NAME_RESTARTING))
-        return why_phrase("%s has exited and is started again", node_name(node));
+        return phrase_format("%s has exited and is started again", node_name(node));
     return NO_PHRASE;
 }
 
 /* Returns the obstacle of the first of these copies that has one, after "; "; or nothing. */
-static struct phrase first_obstacle(const struct state *state, struct node_set copies,
+static struct phrase first_obstacle(const struct state *state, struct node_set instances,
                                     int64_t now_us) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct phrase obstacle =
-            set_has(copies, node) ? obstacle_of(state, node, now_us) : NO_PHRASE;
-        if (!why_phrase_is_empty(&obstacle))
-            return why_phrase("; %s", obstacle.data);
+            set_has(instances, node) ? obstacle_of(state, node, now_us) : NO_PHRASE;
+        if (!phrase_is_empty(&obstacle))
+            return phrase_format("; %s", obstacle.data);
     }
 
     return NO_PHRASE;
@@ -189,126 +189,133 @@ static struct phrase first_obstacle(const struct state *state, struct node_set c
 
 /* ---- the situation ---- */
 
-static struct phrase they_work(struct node_set workers) {
-    return why_phrase("%s work%s", words_names(workers).data, set_count(workers) > 1 ? "" : "s");
+static struct phrase describe_workers(struct node_set workers) {
+    return phrase_format("%s work%s", compact_names(workers).data,
+                         set_count(workers) > 1 ? "" : "s");
 }
 
-static struct phrase nobody_works(const struct state *state, int64_t now_us) {
+static struct phrase describe_no_workers(const struct state *state, int64_t now_us) {
     const struct work_lock *vacant = service_vacant_lock(state, now_us);
     if (vacant == NULL || set_is_empty(service_workers(state, now_us)))
-        return why_phrase("no copy works");
-    return why_phrase("no copy works under the lock `%s`", vacant->name);
+        return phrase_format("no copy works");
+    return phrase_format("no copy works under the lock `%s`", vacant->name);
 }
 
-static struct phrase tell_start(const struct state *state) {
+static struct phrase describe_start(const struct state *state) {
     const struct work *work = &system_state(state)->work;
-    const char *trouble = service_store_trouble(state, NULL);
+    const char *problem = service_store_problem(state, NULL);
     if (work->lock_count > 0)
-        return why_phrase(
+        return phrase_format(
             "starting: ringleader waits for all copies, and learns how often they work");
-    if (trouble != NULL && situation_has_started(state))
-        return why_phrase("starting: the store %s", trouble);
-    return why_phrase("starting: no line of the service has matched %s yet",
-                      work->is_belief ? "--begins" : "--works");
+    if (problem != NULL && situation_has_started(state))
+        return phrase_format("starting: the store %s", problem);
+    return phrase_format("starting: no line of the service has matched %s yet",
+                         work->uses_begin_end ? "--begins" : "--works");
 }
 
 /* Tells of a time in which no copy works, or none under one of the locks. */
-static struct phrase tell_vacancy(const struct state *state, int64_t now_us, struct synopsis *out) {
-    const struct node_set copies = state_copies(state);
+static struct phrase describe_no_work(const struct state *state, int64_t now_us,
+                                      struct situation *out) {
+    const struct node_set instances = state_instances(state);
     const uint8_t last = work_last_worker(&system_state(state)->work);
     const struct node_set holder = last == NODE_NONE ? SET_EMPTY : set_of(last);
-    const struct phrase nobody = nobody_works(state, now_us);
+    const struct phrase nobody = describe_no_workers(state, now_us);
     struct phrase obstacle = first_obstacle(state, holder, now_us);
-    if (why_phrase_is_empty(&obstacle) && service_vacant_lock(state, now_us) == NULL)
-        return why_phrase("no copy works at the moment, but this gap is too short to be downtime");
+    if (phrase_is_empty(&obstacle) && service_vacant_lock(state, now_us) == NULL)
+        return phrase_format(
+            "no copy works at the moment, but this gap is too short to be downtime");
 
-    out->tone = SITUATION_WARN;
-    if (set_is_empty(set_and(copies, state_awake(state)))) {
-        out->remedy = remedy_for(state, copies);
-        return why_phrase("%s: none is running", nobody.data);
+    out->severity = SITUATION_WARN;
+    if (set_is_empty(set_intersect(instances, state_running(state)))) {
+        out->advice = advice_for(state, instances);
+        return phrase_format("%s: none is running", nobody.data);
     }
 
-    out->remedy = remedy_for(state, holder);
-    if (!why_phrase_is_empty(&obstacle) && set_is_empty(service_workers(state, now_us)))
-        return why_phrase("%s%s", nobody.data, obstacle.data);
+    out->advice = advice_for(state, holder);
+    if (!phrase_is_empty(&obstacle) && set_is_empty(service_workers(state, now_us)))
+        return phrase_format("%s%s", nobody.data, obstacle.data);
 
-    out->remedy = remedy_for(state, copies);
-    return why_phrase("%s%s", nobody.data, first_obstacle(state, copies, now_us).data);
+    out->advice = advice_for(state, instances);
+    return phrase_format("%s%s", nobody.data, first_obstacle(state, instances, now_us).data);
 }
 
 /* Tells of a time in which each lock has one copy at work. */
-static struct phrase tell_work(const struct state *state, struct node_set workers, int64_t now_us,
-                               struct synopsis *out) {
+static struct phrase describe_work(const struct state *state, struct node_set workers,
+                                   int64_t now_us, struct situation *out) {
     const struct work *work = &system_state(state)->work;
-    const struct work_overlap latest = work_cost(work, now_us).latest;
-    const struct node_set others = set_minus(state_copies(state), workers);
+    const struct work_overlap latest = work_metrics(work, now_us).latest;
+    const struct node_set others = set_minus(state_instances(state), workers);
     const struct phrase obstacle = first_obstacle(state, workers, now_us);
-    if (!why_phrase_is_empty(&obstacle)) {
-        out->tone = SITUATION_WARN;
-        out->remedy = remedy_for(state, workers);
-        return why_phrase("%s, although %s", they_work(workers).data, obstacle.data + strlen("; "));
+    if (!phrase_is_empty(&obstacle)) {
+        out->severity = SITUATION_WARN;
+        out->advice = advice_for(state, workers);
+        return phrase_format("%s, although %s", describe_workers(workers).data,
+                             obstacle.data + strlen("; "));
     }
 
-    if (latest.number != 0 && now_us - latest.until_us < OVERLAP_TOLD_US) {
-        struct text overlap = text_local(WHY_TEXT_BYTES);
+    if (latest.number != 0 && now_us - latest.until_us < OVERLAP_SHOWN_US) {
+        struct text overlap = text_local(EXPLANATION_TEXT_BYTES);
         work_describe_overlap(work, &latest, &overlap);
-        out->tone = SITUATION_WARN;
-        return why_phrase("%s", overlap.data);
+        out->severity = SITUATION_WARN;
+        return phrase_format("%s", overlap.data);
     }
 
     const struct phrase other = first_obstacle(state, others, now_us);
-    if (set_is_empty(others) || !why_phrase_is_empty(&other))
-        return why_phrase("%s%s", they_work(workers).data, other.data);
-    return why_phrase("%s, and %s %s not", they_work(workers).data, words_names(others).data,
-                      set_count(others) > 1 ? "do" : "does");
+    if (set_is_empty(others) || !phrase_is_empty(&other))
+        return phrase_format("%s%s", describe_workers(workers).data, other.data);
+    return phrase_format("%s, and %s %s not", describe_workers(workers).data,
+                         compact_names(others).data, set_count(others) > 1 ? "do" : "does");
 }
 
 /* Tells of a job that has failed the run, or else nothing. */
-static struct phrase tell_failed_job(const struct state *state, int64_t now_us) {
+static struct phrase describe_failed_job(const struct state *state, int64_t now_us) {
     const struct jobs jobs = jobs_at(&system_state(state)->jobs, now_us);
-    struct text words = text_local(WHY_TEXT_BYTES);
+    struct text text = text_local(EXPLANATION_TEXT_BYTES);
     if (jobs.repeated > 0)
-        job_repeat_describe(&jobs.repeat[0], &words);
+        job_repeat_describe(&jobs.repeat[0], &text);
     else if (jobs.failures > 0)
-        job_skip_describe(&jobs.first_failure, &words);
-    return why_phrase("%s", words.data);
+        job_skip_describe(&jobs.first_failure, &text);
+    return phrase_format("%s", text.data);
 }
 
-static struct phrase summarize(const struct state *state, int64_t now_us, struct synopsis *out) {
+static struct phrase summarize(const struct state *state, int64_t now_us, struct situation *out) {
     const struct node_set workers = service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
-    enum remedy remedy;
-    const char *trouble = service_store_trouble(state, &remedy);
+    enum advice advice;
+    const char *problem = service_store_problem(state, &advice);
     if (!state_is_ready(state))
-        return tell_start(state);
+        return describe_start(state);
 
     if (!set_is_empty(split)) {
-        out->tone = SITUATION_BAD;
-        out->remedy = state_needs_heal(state) ? REMEDY_HEAL : REMEDY_NONE;
-        return why_phrase("split brain: %s at once%s", they_work(split).data,
-                          first_obstacle(state, split, now_us).data);
+        out->severity = SITUATION_BAD;
+        out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_NONE;
+        return phrase_format("split brain: %s at once%s", describe_workers(split).data,
+                             first_obstacle(state, split, now_us).data);
     }
 
-    if (trouble != NULL) {
-        out->tone = SITUATION_WARN;
-        out->remedy = remedy;
+    if (problem != NULL) {
+        out->severity = SITUATION_WARN;
+        out->advice = advice;
         if (!set_is_empty(workers))
-            return why_phrase("%s, although the store %s", they_work(workers).data, trouble);
-        return why_phrase("the store %s, and no copy works%s", trouble,
-                          service_vacant_lock(state, now_us) != NULL ? ": that is downtime" : "");
+            return phrase_format("%s, although the store %s", describe_workers(workers).data,
+                                 problem);
+        return phrase_format("the store %s, and no copy works%s", problem,
+                             service_vacant_lock(state, now_us) != NULL ? ": that is downtime"
+                                                                        : "");
     }
 
-    const struct phrase failed_job = tell_failed_job(state, now_us);
-    if (!why_phrase_is_empty(&failed_job) && service_vacant_lock(state, now_us) == NULL) {
-        out->tone = SITUATION_BAD;
+    const struct phrase failed_job = describe_failed_job(state, now_us);
+    if (!phrase_is_empty(&failed_job) && service_vacant_lock(state, now_us) == NULL) {
+        out->severity = SITUATION_BAD;
         return failed_job;
     }
 
     if (set_is_empty(workers) || service_vacant_lock(state, now_us) != NULL)
-        return tell_vacancy(state, now_us, out);
-    return tell_work(state, workers, now_us, out);
+        return describe_no_work(state, now_us, out);
+    return describe_work(state, workers, now_us, out);
 }
 
-struct phrase service_situation(const struct state *state, int64_t now_us, struct synopsis *out) {
+struct phrase service_status_line(const struct state *state, int64_t now_us,
+                                  struct situation *out) {
     return summarize(state, time_max(now_us, state->now_us), out);
 }

@@ -28,12 +28,12 @@ const struct work_lock *service_vacant_lock(const struct state *state, int64_t n
 /* As state_status(), but a leader is a copy that works, and any other running node a follower. */
 enum node_status service_node_status(const struct state *state, uint8_t node, int64_t now_us);
 /* "working", "standby", "starting", "restarting", "store", "store leader", "paused" or "down". */
-const char *service_node_word(const struct state *state, uint8_t node, int64_t now_us);
+const char *service_node_label(const struct state *state, uint8_t node, int64_t now_us);
 /* Has the copy a working link with none of the store's nodes? */
-bool service_is_cut_off(const struct state *state, uint8_t node);
+bool service_is_partitioned_from_store(const struct state *state, uint8_t node);
 /* Returns what keeps the whole store from serving, as in "is down", or NULL if nothing is known
- * to.  `remedy` may be NULL; otherwise it gets what would help. */
-const char *service_store_trouble(const struct state *state, enum remedy *remedy);
+ * to.  `advice` may be NULL; otherwise it gets what would help. */
+const char *service_store_problem(const struct state *state, enum advice *advice);
 
-/* See struct subject_tell. */
-struct phrase service_situation(const struct state *state, int64_t now_us, struct synopsis *out);
+/* See struct subject_describe. */
+struct phrase service_status_line(const struct state *state, int64_t now_us, struct situation *out);

@@ -32,13 +32,13 @@ enum { NARRATED_LINE_BYTES = 200 };
 /* ---- a headless run of a service ---- */
 
 static void narrate_service_setup(const struct trace_header *header, struct text *headline,
-                                  struct text *remark) {
+                                  struct text *note) {
     const struct node_set store = header_store(header);
-    const struct node_set copies = header_copies(header);
-    text_addf(headline, "%s each run `%s`", short_names(copies).data, header->programs.command);
+    const struct node_set instances = header_instances(header);
+    text_addf(headline, "%s each run `%s`", short_names(instances).data, header->programs.command);
 
-    text_addf(remark, "the store is on %s: ", short_names(store).data);
-    header_add_system(header, remark);
+    text_addf(note, "the store is on %s: ", short_names(store).data);
+    header_describe_system(header, note);
 }
 
 /* The nodes of a service say nothing of themselves: their roles are our words. */
@@ -50,23 +50,23 @@ static void describe_role(const struct state *before, const struct event *event,
         text_addf(out, "%s serves as the store", node);
     else if (text_equal(role, ROLE_NAME_WORKING))
         text_addf(out, "%s works beside the leader", node);
-    else if (before->node[event->node].led && event->role != ROLE_LEADER)
+    else if (before->node[event->node].has_led && event->role != ROLE_LEADER)
         text_addf(out, "%s has stopped working", node);
 }
 
 /* Tells of a job as it begins, unless its copy runs several in a second. */
 static void narrate_job(struct narration_sink *sink, const struct work *work,
                         const struct event *event) {
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     const char *job = work_line(event)->job;
-    if (job[0] == '\0' || own->work_kind == WORK_ENDS ||
-        own->printed_us / US_PER_S == work->copy[event->node].worked_us / US_PER_S)
+    if (job[0] == '\0' || payload->work_kind == WORK_ENDS ||
+        payload->printed_us / US_PER_S == work->instance[event->node].worked_us / US_PER_S)
         return;
 
     struct text line = text_local(NARRATED_LINE_BYTES);
     text_addf(&line, "%s runs the job `%s`%s", node_name(event->node), job,
-              own->job_past == JOB_NEW ? "" : " again");
-    work_add_lock(event->own_name, &line);
+              payload->job_status == JOB_NEW ? "" : " again");
+    work_add_lock(event->custom_name, &line);
     sink->put_line(sink, event->t_us, line.data);
 }
 
@@ -82,13 +82,13 @@ static bool narrate_service_event(struct narration_sink *sink, const struct stat
         narrate_job(sink, work, event);
     if (!is_role && event->kind != EVENT_LEASE)
         return false;
-    if (work->groups.has_job && set_has(state_copies(before), event->node))
+    if (work->groups.has_job && set_has(state_instances(before), event->node))
         return true;
 
     struct text line = text_local(NARRATED_LINE_BYTES);
     if (is_role)
         describe_role(before, event, &line);
-    else if (!before->node[event->node].led)
+    else if (!before->node[event->node].has_led)
         text_addf(&line, "%s works", node_name(event->node));
 
     if (line.length > 0)
@@ -99,34 +99,34 @@ static bool narrate_service_event(struct narration_sink *sink, const struct stat
 /* ---- a headless run of a real system ---- */
 
 static void narrate_system_setup(const struct trace_header *header, struct text *headline,
-                                 struct text *remark) {
+                                 struct text *note) {
     (void)headline;
-    header_add_system(header, remark);
+    header_describe_system(header, note);
     if (system_setup(header)->has_slow_timeouts)
-        text_add(remark, "; with --timeouts short it fails over sooner");
+        text_add(note, "; with --timeouts short it fails over sooner");
 }
 
 /* The stale reads that a reading has found so far.  At its end each client gets one line. */
-struct untold_reads {
+struct narration_state {
     struct stale_batch of_client[CLIENTS_MAX];
     uint8_t app_condition; /* the enum app_condition that was printed last */
 };
-OWN_FITS(struct untold_reads, struct narration_sink);
+PRIVATE_DATA_FITS(struct narration_state, struct narration_sink);
 
 /* Prints changes of the application's condition, in place of its status events. */
 static bool narrate_app(struct narration_sink *sink, const struct app *app, int64_t t_us) {
     static const char *const lines[] = {
         [APP_RECOVERED] = "your application has recovered",
-        [APP_OBSERVED] = "your application is served again",
+        [APP_RECOVERING] = "your application is served again",
         [APP_STOPPED] = "your application is not served",
         [APP_DEGRADED] = "your application is degraded",
     };
-    uint8_t *printed = &OWN_DATA(struct untold_reads, sink)->app_condition;
-    const bool is_news = app_is_down(app) ||
-                         (app->condition == APP_OBSERVED && *printed == APP_STOPPED) ||
-                         (app->condition == APP_RECOVERED && *printed != 0);
+    uint8_t *printed = &PRIVATE_DATA(struct narration_state, sink)->app_condition;
+    const bool is_notable = app_is_down(app) ||
+                            (app->condition == APP_RECOVERING && *printed == APP_STOPPED) ||
+                            (app->condition == APP_RECOVERED && *printed != 0);
 
-    if (is_news && app->condition != *printed) {
+    if (is_notable && app->condition != *printed) {
         sink->put_line(sink, t_us, lines[app->condition]);
         *printed = app->condition;
     }
@@ -136,7 +136,7 @@ static bool narrate_app(struct narration_sink *sink, const struct app *app, int6
 
 static bool narrate_system_event(struct narration_sink *sink, const struct state *before,
                                  const struct event *event) {
-    struct stale_batch *untold = OWN_DATA(struct untold_reads, sink)->of_client;
+    struct stale_batch *pending = PRIVATE_DATA(struct narration_state, sink)->of_client;
     const enum system_event_kind kind = system_event_kind(event);
     if (system_state(before)->has_roles_by_work && narrate_service_event(sink, before, event))
         return true;
@@ -146,7 +146,7 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
 
     /* Only the first exit of a server is printed, and none that a command has caused. */
     if (kind == SYSTEM_EVENT_SERVER_EXIT && !sink->is_verbose && event->node < NODES_MAX)
-        return health_of(before, event->node)->exits > 0 || state_exit_is_commanded(before, event);
+        return health_of(before, event->node)->exits > 0 || state_exit_is_expected(before, event);
 
     /* Of a client that keeps exiting, only the first exit is told. */
     if (kind == SYSTEM_EVENT_CLIENT_EXIT && !sink->is_verbose) {
@@ -156,18 +156,18 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
     }
 
     if (kind == SYSTEM_EVENT_STALE && !sink->is_verbose) {
-        stale_batch_add(&untold[stale_stretch_of(event).client], event);
+        stale_batch_add(&pending[stale_interval_of(event).client], event);
         return true;
     }
 
     for (uint8_t client = 0; client < CLIENTS_MAX && kind == SYSTEM_EVENT_READ; client++) {
-        if (untold[client].reads == 0)
+        if (pending[client].reads == 0)
             continue;
 
         struct text line = text_local(NARRATED_LINE_BYTES);
-        stale_batch_describe(&untold[client], &line);
+        stale_batch_describe(&pending[client], &line);
         sink->put_line(sink, event->t_us, line.data);
-        untold[client] = (struct stale_batch){ .reads = 0 };
+        pending[client] = (struct stale_batch){ .reads = 0 };
     }
 
     return false;
@@ -175,30 +175,30 @@ static bool narrate_system_event(struct narration_sink *sink, const struct state
 
 /* ---- the tables ---- */
 
-static void take_view_event(struct view *view, const struct event *event) {
+static void on_view_event(struct view *view, const struct event *event) {
     work_log_event(&system_view(view)->work, &system_state(view->state)->work, event);
     log_lines_event(&system_view(view)->logs, event);
 }
 
-const struct subject_tell system_tell = {
-    .view_event = take_view_event,
+const struct subject_describe system_describe = {
+    .on_view_event = on_view_event,
     .steps = system_steps,
-    .story_event = service_story_event,
-    .story_time = service_story_time,
-    .situation = system_situation,
-    .why_node = log_lines_why_node,
+    .on_incident_event = service_incident_event,
+    .on_incident_time = service_incident_time,
+    .situation = system_status_line,
+    .explain_node = log_lines_explain_node,
     .node_faults = system_node_faults,
     .narrate_setup = narrate_system_setup,
     .narrate_event = narrate_system_event,
 };
 
-const struct subject_tell service_tell = {
-    .view_event = take_view_event,
+const struct subject_describe service_describe = {
+    .on_view_event = on_view_event,
     .steps = system_steps,
-    .story_event = service_story_event,
-    .story_time = service_story_time,
-    .situation = service_situation,
-    .why_node = log_lines_why_node,
+    .on_incident_event = service_incident_event,
+    .on_incident_time = service_incident_time,
+    .situation = service_status_line,
+    .explain_node = log_lines_explain_node,
     .node_faults = system_node_faults,
     .narrate_setup = narrate_service_setup,
     .narrate_event = narrate_service_event,

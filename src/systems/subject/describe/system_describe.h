@@ -3,4 +3,4 @@
 
 #include "core/describe/subject_describe.h"
 
-extern const struct subject_tell system_tell, service_tell;
+extern const struct subject_describe system_describe, service_describe;

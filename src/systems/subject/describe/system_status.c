@@ -21,62 +21,63 @@
 
 /* "A is the only primary", "A and B are primaries" */
 static struct phrase name_primaries(struct node_set primaries) {
-    return why_phrase("%s %s", words_names(primaries).data,
-                      set_count(primaries) == 1 ? "is the only primary" : "are primaries");
+    return phrase_format("%s %s", compact_names(primaries).data,
+                         set_count(primaries) == 1 ? "is the only primary" : "are primaries");
 }
 
 /* Returns what keeps the primaries from their work, or else what has happened to other nodes.
  * Empty if there is nothing to tell. */
-static struct phrase find_trouble(const struct state *state, struct node_set primaries,
-                                  int64_t now_us, struct synopsis *out) {
-    const struct node_set awake = state_awake(state);
-    const struct node_set far = set_minus(awake, state_component(state, set_first(primaries)));
+static struct phrase find_problem(const struct state *state, struct node_set primaries,
+                                  int64_t now_us, struct situation *out) {
+    const struct node_set running = state_running(state);
+    const struct node_set unreachable =
+        set_minus(running, state_component(state, set_first(primaries)));
 
-    if (set_is_empty(set_and(primaries, awake))) {
-        out->tone = SITUATION_WARN;
-        out->remedy = REMEDY_RESUME;
-        return why_phrase(", but paused");
+    if (set_is_empty(set_intersect(primaries, running))) {
+        out->severity = SITUATION_WARN;
+        out->advice = ADVICE_RESUME;
+        return phrase_format(", but paused");
     }
 
     if (writes_stopped_us(&system_state(state)->writes, now_us) > 0) {
-        out->tone = SITUATION_WARN;
-        out->remedy = set_is_empty(state->hung_disks) ? REMEDY_NONE : REMEDY_FREE;
-        return why_phrase(", but no write is acknowledged");
+        out->severity = SITUATION_WARN;
+        out->advice = set_is_empty(state->hung_disks) ? ADVICE_NONE : ADVICE_FIX_DISK;
+        return phrase_format(", but no write is acknowledged");
     }
 
-    if (set_is_empty(far))
+    if (set_is_empty(unreachable))
         return NO_PHRASE;
 
-    out->remedy = REMEDY_HEAL;
-    return why_phrase("; %s %s partitioned", words_names(far).data,
-                      set_count(far) == 1 ? "is" : "are");
+    out->advice = ADVICE_HEAL;
+    return phrase_format("; %s %s partitioned", compact_names(unreachable).data,
+                         set_count(unreachable) == 1 ? "is" : "are");
 }
 
 /* Returns the sentence of the status line, and sets tone and remedy in *out unless all is calm.
  * `primaries` must not be empty. */
 static struct phrase summarize_primaries(const struct state *state, struct node_set primaries,
-                                         int64_t now_us, struct synopsis *out) {
+                                         int64_t now_us, struct situation *out) {
     if (!state_leaders_conflict(state, primaries))
-        return why_phrase("%s%s", name_primaries(primaries).data,
-                          find_trouble(state, primaries, now_us, out).data);
+        return phrase_format("%s%s", name_primaries(primaries).data,
+                             find_problem(state, primaries, now_us, out).data);
 
     const bool is_split = !set_is_empty(summary_split_brain_at(state, now_us));
-    out->tone = is_split ? SITUATION_BAD : SITUATION_WARN;
-    out->remedy = REMEDY_HEAL;
+    out->severity = is_split ? SITUATION_BAD : SITUATION_WARN;
+    out->advice = ADVICE_HEAL;
     if (is_split)
-        return why_phrase("split brain: primaries that are apart have acknowledged writes");
+        return phrase_format("split brain: primaries that are apart have acknowledged writes");
 
-    return why_phrase("%s, but are not all connected", name_primaries(primaries).data);
+    return phrase_format("%s, but are not all connected", name_primaries(primaries).data);
 }
 
 /* ---- the status line ---- */
 
-struct phrase system_situation(const struct state *state, int64_t now_us, struct synopsis *out) {
-    struct text wait = text_local(SYNOPSIS_BYTES);
+struct phrase system_status_line(const struct state *state, int64_t now_us, struct situation *out) {
+    struct text wait = text_local(SITUATION_TEXT_BYTES);
     if (timeout_wait_describe(state, now_us, &wait)) {
-        out->tone = SITUATION_WARN;
-        out->remedy = state_needs_heal(state) ? REMEDY_HEAL : REMEDY_NONE;
-        return why_phrase("%s", wait.data);
+        out->severity = SITUATION_WARN;
+        out->advice = state_needs_heal(state) ? ADVICE_HEAL : ADVICE_NONE;
+        return phrase_format("%s", wait.data);
     }
 
     const struct node_set leaders = situation_leaders(state, now_us);
@@ -91,23 +92,24 @@ struct phrase system_situation(const struct state *state, int64_t now_us, struct
         if (set_is_empty(summary_split_brain_at(state, state->now_us)))
             return by_roles;
 
-        out->tone = SITUATION_BAD;
-        return why_phrase(
+        out->severity = SITUATION_BAD;
+        return phrase_format(
             "split brain: %s",
-            situation_of_rivals(state, leaders,
-                                state_goes_by_work(state) ? "work" : "acknowledge writes")
+            situation_of_competing_leaders(
+                state, leaders, state_is_measured_by_work(state) ? "work" : "acknowledge writes")
                 .data);
     }
 
     const uint8_t leader = set_first(leaders);
-    const struct node_set cut_off = set_minus(state_awake(state), state_component(state, leader));
-    const bool seems_well = out->tone == SITUATION_CALM && set_is_empty(cut_off);
-    if (!seems_well || writes_stopped_us(&system_state(state)->writes, now_us) <= 0)
+    const struct node_set unreachable =
+        set_minus(state_running(state), state_component(state, leader));
+    const bool seems_healthy = out->severity == SITUATION_OK && set_is_empty(unreachable);
+    if (!seems_healthy || writes_stopped_us(&system_state(state)->writes, now_us) <= 0)
         return by_roles;
 
-    out->tone = SITUATION_WARN;
-    out->remedy = set_is_empty(state_stuck_disks(state)) ? REMEDY_NONE : REMEDY_FREE;
-    return why_phrase("%s says that it leads, but acknowledges no writes", node_name(leader));
+    out->severity = SITUATION_WARN;
+    out->advice = set_is_empty(state_stuck_disks(state)) ? ADVICE_NONE : ADVICE_FIX_DISK;
+    return phrase_format("%s says that it leads, but acknowledges no writes", node_name(leader));
 }
 
 /* ---- a node ---- */
@@ -136,9 +138,9 @@ void system_node_faults(const struct state *state, uint8_t node, bool is_brief, 
     for (enum component i = 0; i < COMPONENT_COUNT; i++) {
         if (system->node[node].component[i] == COMPONENT_IS_DOWN)
             node_faults_add(out,
-                            text_temp(is_brief ? "no %s" : "its %s is down", component_word(i)));
+                            text_temp(is_brief ? "no %s" : "its %s is down", component_name(i)));
         if (system->node[node].component[i] == COMPONENT_IS_PAUSED)
             node_faults_add(out,
-                            text_temp(is_brief ? "%s hangs" : "its %s hangs", component_word(i)));
+                            text_temp(is_brief ? "%s hangs" : "its %s hangs", component_name(i)));
     }
 }

@@ -1,4 +1,4 @@
-/* The status line and the node faults of a real system; see struct subject_tell. */
+/* The status line and the node faults of a real system; see struct subject_describe. */
 #pragma once
 
 #include <stdbool.h>
@@ -9,5 +9,5 @@
 #include "core/describe/explanation_lines.h"
 #include "core/trace/state.h"
 
-struct phrase system_situation(const struct state *state, int64_t now_us, struct synopsis *out);
+struct phrase system_status_line(const struct state *state, int64_t now_us, struct situation *out);
 void system_node_faults(const struct state *state, uint8_t node, bool is_brief, struct text *out);

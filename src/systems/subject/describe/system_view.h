@@ -10,5 +10,5 @@ struct system_view {
     struct work_log work;
     struct log_lines logs;
 };
-OWN_FITS(struct system_view, struct view);
-#define system_view(view) OWN_DATA(struct system_view, view)
+PRIVATE_DATA_FITS(struct system_view, struct view);
+#define system_view(view) PRIVATE_DATA(struct system_view, view)

@@ -15,8 +15,8 @@
 /* Has a fault taken the leader away from a majority that has not reacted yet? */
 static bool is_waiting(const struct state *state, int64_t now_us) {
     const struct failovers *failovers = &state->availability.failovers;
-    const struct node_set survivors = set_and(state_connected(state), state_awake(state));
-    if (!state_is_ready(state) || failovers->spared_us != TIME_NEVER ||
+    const struct node_set survivors = set_intersect(state_connected(state), state_running(state));
+    if (!state_is_ready(state) || failovers->fault_end_us != TIME_NEVER ||
         set_has(survivors, failovers->leader) || !state_is_majority(state, survivors))
         return false;
 
@@ -26,7 +26,7 @@ static bool is_waiting(const struct state *state, int64_t now_us) {
     }
 
     /* Once the expected failover time has passed, a timeout no longer explains the wait. */
-    return now_us < time_plus(failovers->struck_us, state->elect.timers.vote_timeout_us);
+    return now_us < time_plus(failovers->fault_start_us, state->elect.timers.vote_timeout_us);
 }
 
 /* Returns the failure detector's timeout as all running servers reported it, or 0. */
@@ -35,7 +35,7 @@ static int64_t detector_timeout_us(const struct system_state *system) {
     if (server_settings_differ(&system->settings, system->detector.setting))
         return 0;
 
-    for (const char *at = system->settings.lines[SOURCE_READ];
+    for (const char *at = system->settings.lines[SOURCE_REPORTED];
          server_settings_next(&at, &setting);) {
         if (!text_equal(setting.name, system->detector.setting))
             continue;
@@ -52,12 +52,12 @@ static int64_t detector_timeout_us(const struct system_state *system) {
 
 /* Lists the reported settings that the adapter's advice on downtime refers to. */
 static bool describe_settings(const struct system_state *system, struct text *out) {
-    for (enum setting_source source = 0; source <= SOURCE_GIVEN; source++) {
+    for (enum setting_source source = 0; source <= SOURCE_CONFIGURED; source++) {
         struct server_setting setting;
         for (const char *at = system->settings.lines[source];
              server_settings_next(&at, &setting);) {
-            if (strstr(system->downtime_remedy, text_temp("`%s`", setting.name)) == NULL &&
-                strstr(system->downtime_remedy, text_temp("`--%s`", setting.name)) == NULL)
+            if (strstr(system->downtime_advice, text_temp("`%s`", setting.name)) == NULL &&
+                strstr(system->downtime_advice, text_temp("`--%s`", setting.name)) == NULL)
                 continue;
 
             text_addf(out, "%s%s=%s", out->length > 0 ? ", " : "the wait depends on ", setting.name,
@@ -78,10 +78,10 @@ bool timeout_wait_describe(const struct state *state, int64_t now_us, struct tex
 
     /* Any later fault or repair may have restarted the timer. */
     const int64_t timeout_us = detector_timeout_us(system);
-    if (timeout_us == 0 || failovers->faulted_us > failovers->struck_us)
+    if (timeout_us == 0 || failovers->last_command_us > failovers->fault_start_us)
         return describe_settings(system, out);
 
-    const int64_t left_us = time_minus(time_plus(failovers->struck_us, timeout_us), now_us);
+    const int64_t left_us = time_minus(time_plus(failovers->fault_start_us, timeout_us), now_us);
     if (left_us <= 0)
         return false;
 

@@ -21,7 +21,7 @@ static bool is_same(const struct work_span *a, const struct work_span *b) {
 }
 
 /* Adds a span, or brings it up to date.  In a full log it replaces the one that ended first. */
-static void keep(struct work_log *self, struct work_span span) {
+static void store_span(struct work_log *self, struct work_span span) {
     struct work_span *oldest = self->span;
     for (struct work_span *known = self->span; known < self->span + self->count; known++) {
         if (is_same(known, &span)) {
@@ -38,7 +38,7 @@ static void keep(struct work_log *self, struct work_span span) {
         return;
     }
 
-    self->forgotten_us = time_max(self->forgotten_us, oldest->until_us);
+    self->dropped_until_us = time_max(self->dropped_until_us, oldest->until_us);
     *oldest = span;
 }
 
@@ -61,62 +61,64 @@ static struct work_span span_of_overlap(const struct work_overlap *overlap) {
 }
 
 /* Keeps what an event has changed under one lock, which may be new. */
-static void keep_lock(struct work_log *self, const struct work *before, const struct work *after,
-                      uint8_t number) {
+static void store_lock_spans(struct work_log *self, const struct work *before,
+                             const struct work *after, uint8_t number) {
     const struct work_lock *old = &before->lock[number], *lock = &after->lock[number];
     const bool is_new = number >= before->lock_count;
-    const struct node_set believed =
-        before->is_belief && !is_new ? work_workers(before, number, old->clock_us) : SET_EMPTY;
+    const struct node_set active = before->uses_begin_end && !is_new
+                                       ? work_workers(before, number, old->summed_until_us)
+                                       : SET_EMPTY;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        const struct work_stretch *stretch = &lock->stretch[node];
-        const bool has_grown = is_new || stretch->last_us != old->stretch[node].last_us;
-        if (set_has(believed, node))
-            keep(self, span_of_work(number, node, old->stretch[node].first_us, lock->clock_us));
-        else if (has_grown && stretch->last_us != TIME_PAST)
-            keep(self, span_of_work(number, node, stretch->first_us, stretch->last_us));
+        const struct work_interval *interval = &lock->interval[node];
+        const bool has_grown = is_new || interval->last_us != old->interval[node].last_us;
+        if (set_has(active, node))
+            store_span(self, span_of_work(number, node, old->interval[node].first_us,
+                                          lock->summed_until_us));
+        else if (has_grown && interval->last_us != TIME_PAST)
+            store_span(self, span_of_work(number, node, interval->first_us, interval->last_us));
     }
 
-    if (lock->overlap.number != 0 && lock->overlap.until_us > self->forgotten_us)
-        keep(self, span_of_overlap(&lock->overlap));
+    if (lock->overlap.number != 0 && lock->overlap.until_us > self->dropped_until_us)
+        store_span(self, span_of_overlap(&lock->overlap));
     if (lock->downtime_us > old->downtime_us)
-        keep(self,
-             (struct work_span){ lock->last.from_us, lock->last.from_us + lock->last.length_us,
-                                 .kind = SPAN_GAP, .lock = number });
+        store_span(self, (struct work_span){ lock->last.from_us,
+                                             lock->last.from_us + lock->last.length_us,
+                                             .kind = SPAN_GAP, .lock = number });
 }
 
 void work_log_event(struct work_log *self, const struct work *before, const struct event *event) {
     const enum event_kind kind = event->kind;
-    const bool matters = system_event_kind(event) == SYSTEM_EVENT_WORK ||
-                         system_event_kind(event) == SYSTEM_EVENT_EXIT || kind == EVENT_STOP ||
-                         kind == EVENT_PAUSE || kind == EVENT_RESUME;
-    if (!matters || event->node >= NODES_MAX)
+    const bool is_relevant = system_event_kind(event) == SYSTEM_EVENT_WORK ||
+                             system_event_kind(event) == SYSTEM_EVENT_EXIT || kind == EVENT_STOP ||
+                             kind == EVENT_PAUSE || kind == EVENT_RESUME;
+    if (!is_relevant || event->node >= NODES_MAX)
         return;
 
     if (system_event_kind(event) == SYSTEM_EVENT_WORK)
-        text_copy(self->last_line[event->node], EVENT_TEXT_BYTES, event->own_text);
+        text_copy(self->last_line[event->node], EVENT_TEXT_BYTES, event->custom_text);
     if (system_event_kind(event) == SYSTEM_EVENT_EXIT) {
-        text_copy(self->last_words[event->node], EVENT_TEXT_BYTES, event->own_text);
+        text_copy(self->stderr_tail[event->node], EVENT_TEXT_BYTES, event->custom_text);
         self->exit_status[event->node] = system_event(event)->exit_status;
     }
 
     struct work after = *before;
     work_event(&after, event);
     for (uint8_t lock = 0; lock < after.lock_count; lock++)
-        keep_lock(self, before, &after, lock);
+        store_lock_spans(self, before, &after, lock);
 }
 
 /* ---- questions ---- */
 
 /* What is asked about, and what the spans so far have shown.  The masks have a bit for each lock.
  */
-struct question {
+struct mark_query {
     uint8_t node;
     int64_t from_us, until_us;
     unsigned works, overlaps, gaps;
 };
 
-static void consider(struct question *self, struct work_span span) {
+static void query_add_span(struct mark_query *self, struct work_span span) {
     const unsigned lock = 1u << span.lock;
     if (span.until_us < self->from_us || span.from_us >= self->until_us)
         return;
@@ -133,38 +135,40 @@ static void consider(struct question *self, struct work_span span) {
 }
 
 /* With --begins, work and overlaps go on without events. */
-static void consider_beliefs(struct question *self, const struct work *work, int64_t now_us) {
+static void query_add_open_work(struct mark_query *self, const struct work *work, int64_t now_us) {
     for (uint8_t lock = 0; lock < work->lock_count; lock++) {
         const struct work_overlap overlap = work_overlap_at(work, lock, now_us);
         if (overlap.number != 0)
-            consider(self, span_of_overlap(&overlap));
+            query_add_span(self, span_of_overlap(&overlap));
         if (set_has(work_workers(work, lock, now_us), self->node))
-            consider(self, span_of_work(lock, self->node,
-                                        work->lock[lock].stretch[self->node].first_us, now_us));
+            query_add_span(self,
+                           span_of_work(lock, self->node,
+                                        work->lock[lock].interval[self->node].first_us, now_us));
     }
 }
 
 enum work_mark work_log_mark(const struct work_log *self, const struct work *work, uint8_t node,
                              int64_t from_us, int64_t until_us, int64_t now_us) {
-    struct question question = { .node = node, .from_us = from_us, .until_us = until_us };
-    const struct work_cost cost = work_cost(work, now_us);
+    struct mark_query mark_query = { .node = node, .from_us = from_us, .until_us = until_us };
+    const struct work_metrics cost = work_metrics(work, now_us);
     for (int i = 0; i < self->count; i++)
-        consider(&question, self->span[i]);
-    if (work->is_belief)
-        consider_beliefs(&question, work, now_us);
+        query_add_span(&mark_query, self->span[i]);
+    if (work->uses_begin_end)
+        query_add_open_work(&mark_query, work, now_us);
 
-    if ((question.works & question.overlaps) != 0)
+    if ((mark_query.works & mark_query.overlaps) != 0)
         return WORK_MARK_OVERLAP;
-    if (question.works != 0)
+    if (mark_query.works != 0)
         return WORK_MARK_WORKS;
-    if (from_us > now_us - WORK_LAG_US || from_us < self->forgotten_us)
+    if (from_us > now_us - WORK_LAG_US || from_us < self->dropped_until_us)
         return WORK_MARK_UNKNOWN;
-    if (question.gaps != 0 || (cost.is_down && until_us > cost.last.from_us))
+    if (mark_query.gaps != 0 || (cost.is_down && until_us > cost.last.from_us))
         return WORK_MARK_DOWNTIME;
 
-    const bool is_open = from_us > work->copy[node].worked_us &&
-                         set_has(work_all_workers(work, now_us - WORK_LAG_US), node);
-    if (is_open)
-        return now_us - work->copy[node].worked_us > US_PER_S ? WORK_MARK_OPEN : WORK_MARK_UNKNOWN;
+    const bool is_silent = from_us > work->instance[node].worked_us &&
+                           set_has(work_all_workers(work, now_us - WORK_LAG_US), node);
+    if (is_silent)
+        return now_us - work->instance[node].worked_us > US_PER_S ? WORK_MARK_SILENT
+                                                                  : WORK_MARK_UNKNOWN;
     return WORK_MARK_IDLE;
 }

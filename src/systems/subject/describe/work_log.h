@@ -28,9 +28,9 @@ struct work_span {
 struct work_log {
     int count;
     struct work_span span[WORK_LOG_SPANS_MAX];
-    int64_t forgotten_us; /* spans that had ended by then may have been dropped; 0: none was */
+    int64_t dropped_until_us; /* spans that had ended by then may have been dropped; 0: none was */
     /* Each copy's last line that matched a pattern, and its last words when it last exited. */
-    char last_line[NODES_MAX][EVENT_TEXT_BYTES], last_words[NODES_MAX][EVENT_TEXT_BYTES];
+    char last_line[NODES_MAX][EVENT_TEXT_BYTES], stderr_tail[NODES_MAX][EVENT_TEXT_BYTES];
     uint8_t exit_status[NODES_MAX];
 };
 
@@ -41,7 +41,7 @@ void work_log_event(struct work_log *self, const struct work *before, const stru
 enum work_mark {
     WORK_MARK_UNKNOWN, /* lines of that time may still come, or it is forgotten */
     WORK_MARK_IDLE,
-    WORK_MARK_OPEN,     /* it counts as working, but its last line is over a second old */
+    WORK_MARK_SILENT,   /* it counts as working, but its last line is over a second old */
     WORK_MARK_DOWNTIME, /* no copy worked under some lock */
     WORK_MARK_WORKS,    /* it worked */
     WORK_MARK_OVERLAP,  /* it worked, and so did another under the same lock */

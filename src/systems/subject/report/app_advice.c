@@ -15,11 +15,11 @@ static struct node_set proxies_of(const struct trace_header *header) {
     return header->programs.kinds.declared[KIND_PROXY];
 }
 
-void app_advice_add_observation(const struct app_connection_history *seen,
+void app_advice_add_observation(const struct app_connection_history *history,
                                 const struct trace_header *header, int64_t resumed_us,
                                 struct text *out) {
     /* What it did, and what it still does. */
-    static const char *const words[CONNECTION_NONE][2] = {
+    static const char *const phrases[CONNECTION_NONE][2] = {
         [CONNECTION_PROXY_KEEPS] = { "The proxy kept it connected to",
                                      "The proxy keeps it connected to" },
         [CONNECTION_BLOCKED] = { "It waited on its connection to",
@@ -30,70 +30,70 @@ void app_advice_add_observation(const struct app_connection_history *seen,
         [CONNECTION_ALSO_RETRIES] = { "It reached another node, but also kept connecting to",
                                       "It reaches another node, but also keeps connecting to" },
     };
-    const enum connection_symptom symptom = app_connections_symptom(seen);
+    const enum connection_symptom symptom = app_connections_symptom(history);
     if (symptom == CONNECTION_NONE)
         return;
 
-    const struct app_finding *finding = &seen->finding[symptom];
-    const bool dominates = app_connections_dominates(seen, symptom);
-    const bool goes_on =
-        resumed_us == TIME_NEVER && dominates && (seen->current >> symptom & 1) != 0;
-    text_addf(out, "%s %s", words[symptom][goes_on], node_name(finding->node));
+    const struct app_finding *finding = &history->finding[symptom];
+    const bool dominates = app_connections_dominates(history, symptom);
+    const bool is_ongoing =
+        resumed_us == TIME_NEVER && dominates && (history->current >> symptom & 1) != 0;
+    text_addf(out, "%s %s", phrases[symptom][is_ongoing], node_name(finding->node));
     if (finding->is_old_primary)
         text_add(out, ", the old primary");
     else if (set_has(proxies_of(header), finding->node))
         text_add(out, ", the proxy");
     else if (symptom != CONNECTION_BLOCKED)
-        text_add(out, goes_on ? ", which does not answer" : ", which did not answer");
+        text_add(out, is_ongoing ? ", which does not answer" : ", which did not answer");
 
     if (!dominates)
-        text_addf(out, ", though only for %s", summary_time(finding->seen_us).data);
-    if (symptom == CONNECTION_IDLE && seen->idle_closed_us > 0 && resumed_us != TIME_NEVER &&
-        resumed_us > seen->idle_closed_us - COINCIDES_US &&
-        resumed_us < seen->idle_closed_us + COINCIDES_US)
+        text_addf(out, ", though only for %s", summary_time(finding->duration_us).data);
+    if (symptom == CONNECTION_IDLE && history->idle_closed_us > 0 && resumed_us != TIME_NEVER &&
+        resumed_us > history->idle_closed_us - COINCIDES_US &&
+        resumed_us < history->idle_closed_us + COINCIDES_US)
         text_add(out, ", and was served again when that was closed");
     text_add_char(out, '.');
 
-    if (seen->intermediary[0] != '\0')
-        text_addf(out, " Its requests may go through `%s`.", seen->intermediary);
+    if (history->intermediary[0] != '\0')
+        text_addf(out, " Its requests may go through `%s`.", history->intermediary);
 }
 
-static void add_remedy(const char *remedy, struct text *out) {
-    if (remedy[0] != '\0')
-        text_addf(out, " %s", remedy);
+static void add_advice(const char *advice, struct text *out) {
+    if (advice[0] != '\0')
+        text_addf(out, " %s", advice);
 }
 
 /* The application itself stays with a node that cannot serve it. */
-static void add_for_wrong_node(const struct app_connection_history *seen,
+static void add_for_wrong_node(const struct app_connection_history *history,
                                enum connection_symptom symptom, const struct system_setup *setup,
                                struct text *out) {
-    const struct app_finding *finding = &seen->finding[symptom];
-    const char *remedy = finding->is_old_primary ? setup->remedy[REMEDY_APP_OLD_PRIMARY] : "";
-    if (remedy[0] == '\0' && finding->is_silent)
-        remedy = setup->remedy[REMEDY_APP_SILENT_NODE];
+    const struct app_finding *finding = &history->finding[symptom];
+    const char *advice = finding->is_old_primary ? setup->advice[ADVICE_APP_OLD_PRIMARY] : "";
+    if (advice[0] == '\0' && finding->is_silent)
+        advice = setup->advice[ADVICE_APP_SILENT_NODE];
 
-    add_remedy(remedy, out);
-    if (seen->has_one_address && (remedy[0] != '\0' || finding->is_silent))
-        add_remedy(setup->remedy[REMEDY_APP_ONE_ADDRESS], out);
+    add_advice(advice, out);
+    if (history->has_one_address && (advice[0] != '\0' || finding->is_silent))
+        add_advice(setup->advice[ADVICE_APP_ONE_ADDRESS], out);
 }
 
-void app_advice_add(const struct app_connection_history *seen, const struct trace_header *header,
+void app_advice_add(const struct app_connection_history *history, const struct trace_header *header,
                     struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    const enum connection_symptom symptom = app_connections_symptom(seen);
-    if (symptom == CONNECTION_NONE || !app_connections_dominates(seen, symptom))
+    const enum connection_symptom symptom = app_connections_symptom(history);
+    if (symptom == CONNECTION_NONE || !app_connections_dominates(history, symptom))
         return;
 
     if (symptom == CONNECTION_PROXY_KEEPS)
-        add_remedy(setup->remedy[REMEDY_PROXY_SESSIONS], out);
+        add_advice(setup->advice[ADVICE_PROXY_SESSIONS], out);
 
     /* Behind a pooler we see the pooler's connections, which no setting of the driver changes. */
-    if (seen->intermediary[0] != '\0')
+    if (history->intermediary[0] != '\0')
         return;
 
     if (symptom == CONNECTION_BLOCKED)
-        add_remedy(setup->remedy[REMEDY_APP_BLOCKED], out);
+        add_advice(setup->advice[ADVICE_APP_BLOCKED], out);
     else if ((symptom == CONNECTION_IN_USE || symptom == CONNECTION_RETRIES) &&
-             !set_has(proxies_of(header), seen->finding[symptom].node))
-        add_for_wrong_node(seen, symptom, setup, out);
+             !set_has(proxies_of(header), history->finding[symptom].node))
+        add_for_wrong_node(history, symptom, setup, out);
 }

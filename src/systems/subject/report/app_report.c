@@ -28,41 +28,42 @@ static bool is_stuck(const struct app *app) {
 }
 
 static void add_reason(const struct app *app, const struct trace_header *header, struct text *out) {
-    const struct app_evidence *seen = &app->worst.evidence;
-    const bool has_symptom = app_connections_are_notable(&seen->connections);
-    if (!has_symptom && seen->error[0] == '\0') {
+    const struct app_evidence *evidence = &app->worst.evidence;
+    const bool has_symptom = app_connections_are_notable(&evidence->connections);
+    if (!has_symptom && evidence->error[0] == '\0') {
         text_add(out, "The reason is unknown: no connection was blocked or led to an old primary, "
                       "and no error recurred.");
         return;
     }
 
-    app_advice_add_observation(&seen->connections, header,
+    app_advice_add_observation(&evidence->connections, header,
                                is_stuck(app) ? TIME_NEVER : app->worst.until_us, out);
-    if (seen->error[0] != '\0')
+    if (evidence->error[0] != '\0')
         text_addf(out,
-                  seen->is_of_request ? "%sThe request %s failing with %s."
-                                      : "%sIt %s printing `%s`.",
-                  has_symptom ? " " : "", is_stuck(app) ? "keeps" : "kept", seen->error);
-    app_advice_add(&seen->connections, header, out);
+                  evidence->is_of_request ? "%sThe request %s failing with %s."
+                                          : "%sIt %s printing `%s`.",
+                  has_symptom ? " " : "", is_stuck(app) ? "keeps" : "kept", evidence->error);
+    app_advice_add(&evidence->connections, header, out);
 }
 
 static bool is_far_behind(const struct app *app) {
     return app->worst.is_overdue ||
-           app->worst.behind_us >= NOTABLE_US + app->baseline.all.longest_gap_us;
+           app->worst.lag_us >= NOTABLE_US + app->baseline.all.longest_gap_us;
 }
 
-static void describe_outage(const struct app *app, const struct ended_run *run, struct text *out) {
+static void describe_outage(const struct app *app, const struct finished_run *run,
+                            struct text *out) {
     const struct app_summary *summary = &run->summary->app;
     const bool fails = app_outage_fails(app, &app->worst);
     if (!summary->is_measured || (!fails && !is_far_behind(app)))
         return;
 
     /* Otherwise the reason of the verdict has the numbers. */
-    if (run->violated != PROPERTY_A1) {
+    if (run->violated != PROPERTY_APPLICATION) {
         text_add(out, is_stuck(app) ? "Your application did not recover: "
                       : fails       ? "Your application recovered too late: "
                                     : "Your application was slow to recover: ");
-        judge_app_describe_symptom(summary, out);
+        app_checker_describe_symptom(summary, out);
         text_add(out, ". ");
     }
 
@@ -117,10 +118,10 @@ static void describe_missing_baseline(const struct app *app, struct text *out) {
     text_add(out, ". Give it more load, or more time with --set patience=DUR.\n");
 }
 
-void app_report_describe(const struct ended_run *run, struct text *out) {
-    const struct system_state *state = run->own_state;
+void app_report_describe(const struct finished_run *run, struct text *out) {
+    const struct system_state *state = run->private_state;
     const struct app *app = &state->app;
-    if (!app->exists)
+    if (!app->is_present)
         return;
 
     describe_outage(app, run, out);
@@ -149,15 +150,16 @@ void app_report_describe_caveats(const struct app *app, struct text *out) {
     if (app->condition != APP_RECOVERED)
         return;
 
-    const struct app_evidence *seen = &app->seen;
-    if (app->faulted_us > 0 && !seen->is_of_request && last_words_names_error(seen->error))
+    const struct app_evidence *evidence = &app->evidence;
+    if (app->faulted_us > 0 && !evidence->is_of_request &&
+        stderr_tail_is_error_line(evidence->error))
         text_addf(out, "Your application is within the tolerance, but was still printing `%s`.\n",
-                  seen->error);
-    else if (app->faulted_us > 0 && seen->is_of_request)
+                  evidence->error);
+    else if (app->faulted_us > 0 && evidence->is_of_request)
         text_addf(out,
                   "Your application is within the tolerance, but requests were still failing "
                   "with %s.\n",
-                  seen->error);
+                  evidence->error);
 
     const bool has_lines = app->baseline.source[APP_REQUESTS].count == 0 || app->has_jobs;
     for (uint8_t i = 0; i < app->processes && app->processes > 1 && has_lines; i++) {
@@ -177,7 +179,7 @@ static void write_metrics(struct writer *out, const char *key, const struct app_
     writer_end(out);
 }
 
-static void write_connections(struct writer *out, const struct app_connection_history *seen) {
+static void write_connections(struct writer *out, const struct app_connection_history *history) {
     static const char *const symptoms[CONNECTION_NONE] = {
         [CONNECTION_PROXY_KEEPS] = "kept_by_proxy",
         [CONNECTION_BLOCKED] = "blocked",
@@ -186,28 +188,29 @@ static void write_connections(struct writer *out, const struct app_connection_hi
         [CONNECTION_IDLE] = "idle",
         [CONNECTION_ALSO_RETRIES] = "also_connecting",
     };
-    const enum connection_symptom symptom = app_connections_symptom(seen);
+    const enum connection_symptom symptom = app_connections_symptom(history);
     if (symptom == CONNECTION_NONE)
         return;
 
     writer_begin(out, "connection", '{');
     writer_put(out, "symptom", symptoms[symptom]);
-    writer_put(out, "node", node_name(seen->finding[symptom].node));
-    writer_bool(out, "old_primary", seen->finding[symptom].is_old_primary);
-    writer_put(out, "intermediary", seen->intermediary[0] != '\0' ? seen->intermediary : NULL);
+    writer_put(out, "node", node_name(history->finding[symptom].node));
+    writer_bool(out, "old_primary", history->finding[symptom].is_old_primary);
+    writer_put(out, "intermediary",
+               history->intermediary[0] != '\0' ? history->intermediary : NULL);
     writer_end(out);
 }
 
-void app_report_write(const struct ended_run *run, struct writer *out) {
+void app_report_write(const struct finished_run *run, struct writer *out) {
     static const char *const symptoms[] = {
         [APP_SYMPTOM_STOPPED] = "stopped", [APP_SYMPTOM_GAPS] = "gaps",
         [APP_SYMPTOM_SLOW] = "slow",       [APP_SYMPTOM_ERRORS] = "errors",
         [APP_SYMPTOM_SILENT] = "silent",
     };
-    const struct app *app = &((const struct system_state *)run->own_state)->app;
+    const struct app *app = &((const struct system_state *)run->private_state)->app;
     const struct app_summary *summary = &run->summary->app;
-    const struct app_evidence *seen = &app->worst.evidence;
-    if (!app->exists)
+    const struct app_evidence *evidence = &app->worst.evidence;
+    if (!app->is_present)
         return;
 
     writer_begin(out, "app", '{');
@@ -221,17 +224,17 @@ void app_report_write(const struct ended_run *run, struct writer *out) {
         write_metrics(out, "outage", &summary->after);
     }
 
-    write_connections(out, &seen->connections);
-    writer_put(out, "error", seen->error[0] != '\0' ? seen->error : NULL);
+    write_connections(out, &evidence->connections);
+    writer_put(out, "error", evidence->error[0] != '\0' ? evidence->error : NULL);
     writer_end(out);
 }
 
 static void update_lane(struct run_record *record) {
     const struct app *app = &system_state(&record->state)->app;
     const struct app_span span = app_last_span(app);
-    const struct lane_stretch outage = { span.from_us, .state = LANE_UNSERVED };
-    const struct lane_stretch served = { app->span_count > 0 ? span.until_us : app->served_us,
-                                         .state = LANE_SERVED };
+    const struct lane_interval outage = { span.from_us, .state = LANE_UNSERVED };
+    const struct lane_interval served = { app->span_count > 0 ? span.until_us : app->served_us,
+                                          .state = LANE_SERVED };
 
     /* A short gap is known only once it has ended, and a low throughput some windows later. */
     if (app->span_count > 0 && span.until_us >= app->served_us)
@@ -243,12 +246,12 @@ static void update_lane(struct run_record *record) {
 void app_report_record_event(struct run_record *record, const struct event *event) {
     const struct app *app = &system_state(&record->state)->app;
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
 
     if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_ERROR)
         timeline_add_app(&record->timeline,
                          kind == SYSTEM_EVENT_APP_SERVED ? SERIES_SUCCESSES : SERIES_ERRORS,
-                         time_min(own->printed_us, event->t_us), own->app_count);
+                         time_min(payload->printed_us, event->t_us), payload->app_count);
     if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_STATUS)
         update_lane(record);
 

@@ -19,12 +19,13 @@
 #define UNLISTED_CHANGES "%u more were replaced or left out, for which this list has no room."
 #define UNLISTED_SETTINGS "The trace has %u more."
 
-static const struct server_settings *settings_of(const struct ended_run *run) {
-    return &((const struct system_state *)run->own_state)->settings;
+static const struct server_settings *settings_of(const struct finished_run *run) {
+    return &((const struct system_state *)run->private_state)->settings;
 }
 
 static bool are_known(const struct server_settings *settings) {
-    return settings->lines[SOURCE_READ][0] != '\0' || settings->lines[SOURCE_GIVEN][0] != '\0';
+    return settings->lines[SOURCE_REPORTED][0] != '\0' ||
+           settings->lines[SOURCE_CONFIGURED][0] != '\0';
 }
 
 static bool versions_are_known(const struct server_settings *settings) {
@@ -50,9 +51,10 @@ static struct short_text name_nodes(const struct trace_header *header, struct no
 
 /* Returns the value that a setting had been given on a node before its server overrode it. */
 static bool find_overridden(const struct server_settings *settings,
-                            const struct server_setting *read, struct server_setting *out) {
+                            const struct server_setting *reported, struct server_setting *out) {
     for (const char *at = settings->lines[SOURCE_OVERRIDDEN]; server_settings_next(&at, out);) {
-        if (text_equal(out->name, read->name) && !set_is_empty(set_and(out->nodes, read->nodes)))
+        if (text_equal(out->name, reported->name) &&
+            !set_is_empty(set_intersect(out->nodes, reported->nodes)))
             return true;
     }
 
@@ -60,9 +62,9 @@ static bool find_overridden(const struct server_settings *settings,
 }
 
 static void add_names(struct change_group group, struct text *out) {
-    const char *before = "";
-    for (char name[CHANGE_WORD_BYTES]; change_group_next_name(&group, name); before = ", ")
-        text_addf(out, "%s%s", before, name);
+    const char *separator = "";
+    for (char name[CHANGE_FIELD_BYTES]; change_group_next_name(&group, name); separator = ", ")
+        text_addf(out, "%s%s", separator, name);
 }
 
 /* ---- lines ---- */
@@ -143,12 +145,13 @@ static void describe_topology(const struct trace_header *header, struct text *ou
         text_addf(out, "Member list: %d node%s", setup->assignment.nodes,
                   plural(setup->assignment.nodes));
         for (struct node_line line; node_lines_next(&at, &line);) {
-            if (!text_equal(line.text, kind_words[KIND_MEMBER]))
+            if (!text_equal(line.text, kind_names[KIND_MEMBER]))
                 text_addf(out, "; %s: %s", line.text, short_names(line.nodes).data);
         }
         text_add_char(out, '\n');
     } else if (setup->assignment.files[0] != '\0' && !programs_are_service(&header->programs) &&
-               set_is_empty(set_and(kinds_declared(&header->programs.kinds), servers_of(header))) &&
+               set_is_empty(
+                   set_intersect(kinds_declared(&header->programs.kinds), servers_of(header))) &&
                setup->assignment.proxy_servers == 0) {
         text_addf(out,
                   "No file has a member list, so the test has %d nodes and no arbiter or the like. "
@@ -163,10 +166,10 @@ static void describe_topology(const struct trace_header *header, struct text *ou
 
 void configuration_describe_plan(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    const char *before = "Files: ";
+    const char *separator = "Files: ";
     struct node_line line;
-    for (const char *at = setup->assignment.files; node_lines_next(&at, &line); before = "; ")
-        text_addf(out, "%s%s on %s", before, line.text, name_nodes(header, line.nodes).data);
+    for (const char *at = setup->assignment.files; node_lines_next(&at, &line); separator = "; ")
+        text_addf(out, "%s%s on %s", separator, line.text, name_nodes(header, line.nodes).data);
     text_add(out, setup->assignment.files[0] != '\0' ? "\n" : "");
 
     describe_topology(header, out);
@@ -177,35 +180,36 @@ void configuration_describe_plan(const struct trace_header *header, struct text 
 /* Adds the settings of one source that are equal on all nodes that have them. */
 static void describe_common(const struct server_settings *settings, enum setting_source source,
                             const char *heading, struct text *out) {
-    const char *before = heading;
+    const char *separator = heading;
     struct server_setting setting;
     for (const char *at = settings->lines[source]; server_settings_next(&at, &setting);) {
         const char *as_read = text_temp("\t%s=%s\n", setting.name, setting.value);
         if (server_settings_differ(settings, setting.name) ||
-            (source != SOURCE_READ && strstr(settings->lines[SOURCE_READ], as_read) != NULL))
+            (source != SOURCE_REPORTED &&
+             strstr(settings->lines[SOURCE_REPORTED], as_read) != NULL))
             continue;
 
-        text_addf(out, "%s %s=%s", before, setting.name, setting.value);
-        before = ",";
+        text_addf(out, "%s %s=%s", separator, setting.name, setting.value);
+        separator = ",";
     }
 
-    text_add(out, before != heading ? "\n" : "");
+    text_add(out, separator != heading ? "\n" : "");
 }
 
 /* The nodes answer in any order, so their values are looked up by node, to get a fixed order. */
 static void describe_difference(const struct server_settings *settings, const char *name,
                                 struct text *out) {
-    const char *before = text_temp("Differs between the nodes: %s=", name);
+    const char *separator = text_temp("Differs between the nodes: %s=", name);
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        for (enum setting_source source = 0; source <= SOURCE_GIVEN; source++) {
+        for (enum setting_source source = 0; source <= SOURCE_CONFIGURED; source++) {
             struct server_setting setting;
             for (const char *at = settings->lines[source]; server_settings_next(&at, &setting);) {
                 if (set_first(setting.nodes) != node || !text_equal(setting.name, name))
                     continue;
 
-                text_addf(out, "%s%s on %s", before, setting.value,
+                text_addf(out, "%s%s on %s", separator, setting.value,
                           short_names(setting.nodes).data);
-                before = "; ";
+                separator = "; ";
             }
         }
     }
@@ -215,7 +219,7 @@ static void describe_difference(const struct server_settings *settings, const ch
 
 static void describe_differences(const struct server_settings *settings, struct text *out) {
     char described[sizeof settings->lines] = "";
-    for (enum setting_source source = 0; source <= SOURCE_GIVEN; source++) {
+    for (enum setting_source source = 0; source <= SOURCE_CONFIGURED; source++) {
         struct server_setting setting;
         for (const char *at = settings->lines[source]; server_settings_next(&at, &setting);) {
             if (server_settings_differ(settings, setting.name))
@@ -230,15 +234,15 @@ static void describe_differences(const struct server_settings *settings, struct 
 
 static void describe_overrides(const struct trace_header *header,
                                const struct server_settings *settings, struct text *out) {
-    struct server_setting read, given;
-    for (const char *at = settings->lines[SOURCE_READ]; server_settings_next(&at, &read);) {
-        if (find_overridden(settings, &read, &given))
-            text_addf(out, "Overridden by the server: %s=%s instead of %s, on %s\n", read.name,
-                      read.value, given.value,
-                      name_nodes(header, set_and(read.nodes, given.nodes)).data);
+    struct server_setting reported, configured;
+    for (const char *at = settings->lines[SOURCE_REPORTED]; server_settings_next(&at, &reported);) {
+        if (find_overridden(settings, &reported, &configured))
+            text_addf(out, "Overridden by the server: %s=%s instead of %s, on %s\n", reported.name,
+                      reported.value, configured.value,
+                      name_nodes(header, set_intersect(reported.nodes, configured.nodes)).data);
     }
 
-    const int64_t stated_us = system_setup(header)->stated_failover_us;
+    const int64_t stated_us = system_setup(header)->declared_failover_us;
     if (stated_us > 0 && settings->failover_us > 0 && settings->failover_us != stated_us)
         text_addf(out,
                   "With the settings in force a failover takes about %s, not %s. The deadlines "
@@ -260,22 +264,22 @@ static void describe_versions(const struct trace_header *header,
 }
 
 /* Adds what a reader would not expect from the command line alone. */
-static void describe_surprises(const struct trace_header *header,
-                               const struct server_settings *settings, struct text *out) {
+static void describe_unexpected(const struct trace_header *header,
+                                const struct server_settings *settings, struct text *out) {
     describe_versions(header, settings, out);
     describe_differences(settings, out);
     describe_overrides(header, settings, out);
 }
 
-void configuration_describe(const struct ended_run *run, struct text *out) {
+void configuration_describe(const struct finished_run *run, struct text *out) {
     const struct server_settings *settings = settings_of(run);
     if (system_setup(run->header)->config_paths[0] != '\0') {
         configuration_describe_plan(run->header, out);
-        describe_common(settings, SOURCE_READ, "Read back from the nodes:", out);
-        describe_common(settings, SOURCE_GIVEN, "Given to the nodes, but not read back:", out);
+        describe_common(settings, SOURCE_REPORTED, "Read back from the nodes:", out);
+        describe_common(settings, SOURCE_CONFIGURED, "Given to the nodes, but not read back:", out);
     }
 
-    describe_surprises(run->header, settings, out);
+    describe_unexpected(run->header, settings, out);
     if (settings->unlisted > 0)
         text_addf(out, UNLISTED_SETTINGS "\n", settings->unlisted);
 }
@@ -322,7 +326,7 @@ static void add_changes(struct document *document, const struct config_changes *
     }
 
     if (changes->unlisted > 0)
-        document_add(document, BLOCK_REMARK, UNLISTED_CHANGES, changes->unlisted);
+        document_add(document, BLOCK_NOTE, UNLISTED_CHANGES, changes->unlisted);
 }
 
 static void add_files(struct document *document, const struct trace_header *header) {
@@ -369,7 +373,7 @@ static void add_server_settings(struct document *document, const struct trace_he
     }
 
     if (settings->unlisted > 0)
-        document_add(document, BLOCK_REMARK, UNLISTED_SETTINGS, settings->unlisted);
+        document_add(document, BLOCK_NOTE, UNLISTED_SETTINGS, settings->unlisted);
 }
 
 void configuration_add_tables(struct document *document, const struct run_record *record) {
@@ -386,7 +390,7 @@ void configuration_add_tables(struct document *document, const struct run_record
     for (const char *at = lines.data, *end = at + lines.length; at < end;) {
         size_t length;
         const char *line = text_next_line(&at, end, &length);
-        document_add(document, BLOCK_REMARK, "%.*s", (int)length, line);
+        document_add(document, BLOCK_NOTE, "%.*s", (int)length, line);
     }
 }
 
@@ -413,7 +417,7 @@ static void write_node_lines(const char *key, const char *lines, struct writer *
 static void write_changes(const char *key, const char *lines, struct writer *out) {
     writer_begin(out, key, '[');
     for (struct change_group group; config_changes_next(&lines, &group);) {
-        for (char name[CHANGE_WORD_BYTES]; change_group_next_name(&group, name);) {
+        for (char name[CHANGE_FIELD_BYTES]; change_group_next_name(&group, name);) {
             writer_begin(out, NULL, '{');
             writer_put(out, "file", group.file);
             writer_put(out, "name", name);
@@ -457,7 +461,7 @@ static void write_settings(const struct server_settings *settings, struct writer
             writer_begin(out, NULL, '{');
             writer_put(out, "name", setting.name);
             writer_put(out, "value", setting.value);
-            writer_put(out, "source", setting_source_words[source]);
+            writer_put(out, "source", setting_source_names[source]);
             write_nodes(setting.nodes, out);
             writer_end(out);
         }
@@ -482,7 +486,7 @@ static void write_versions(const struct server_settings *settings, struct writer
     writer_end(out);
 }
 
-void configuration_write(const struct ended_run *run, struct writer *out) {
+void configuration_write(const struct finished_run *run, struct writer *out) {
     if (system_setup(run->header)->config_paths[0] != '\0')
         write_config(system_setup(run->header), out);
     if (are_known(settings_of(run)))

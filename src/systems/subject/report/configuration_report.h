@@ -13,8 +13,8 @@
 void configuration_describe_plan(const struct trace_header *header, struct text *out);
 /* The describe_setup() of real systems and services.  Without --config it adds only what is
  * unexpected, such as a difference between the nodes. */
-void configuration_describe(const struct ended_run *run, struct text *out);
+void configuration_describe(const struct finished_run *run, struct text *out);
 /* Adds a table of the changes and one of the settings, unless they would be empty. */
 void configuration_add_tables(struct document *document, const struct run_record *record);
 /* Writes the members "config", "settings" and "versions", if the run has them. */
-void configuration_write(const struct ended_run *run, struct writer *out);
+void configuration_write(const struct finished_run *run, struct writer *out);

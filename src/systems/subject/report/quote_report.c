@@ -10,7 +10,7 @@
 #include "systems/subject/trace/state.h"
 
 /* The end of an error is enough to recognise it in a line that was shortened differently. */
-enum { RECOGNISED_BYTES = 32 };
+enum { MATCH_SUFFIX_BYTES = 32 };
 
 struct shown_line {
     uint8_t node;
@@ -30,12 +30,14 @@ struct shown_lines {
 
 static bool ends_like(const char *text, const char *other) {
     const size_t length = strlen(other);
-    return length > 0 && strstr(text, other + (length > RECOGNISED_BYTES ? length - RECOGNISED_BYTES
-                                                                         : 0)) != NULL;
+    return length > 0 &&
+           strstr(text, other + (length > MATCH_SUFFIX_BYTES ? length - MATCH_SUFFIX_BYTES : 0)) !=
+               NULL;
 }
 
 /* Returns the line of the exit whose error this quote is, or else a new one. */
-static struct shown_line *place_of(struct shown_lines *self, const struct log_quote *quote) {
+static struct shown_line *find_or_add_line(struct shown_lines *self,
+                                           const struct log_quote *quote) {
     for (struct shown_line *line = self->line; line < self->line + self->count; line++) {
         if (line->exit != NULL &&
             (line->node == quote->node || set_has(quote->others, line->node)) &&
@@ -52,10 +54,10 @@ static struct shown_line *place_of(struct shown_lines *self, const struct log_qu
 }
 
 /* Every exit is shown, and other lines fill the places that are left.  Close self->matcher. */
-static void collect(const struct ended_run *run, struct shown_lines *self) {
-    const struct system_state *state = run->own_state;
+static void collect(const struct finished_run *run, struct shown_lines *self) {
+    const struct system_state *state = run->private_state;
     *self = (struct shown_lines){ .quotes = state->quotes };
-    if (run->exit != EXIT_VIOLATED && run->exit != EXIT_INCONCLUSIVE)
+    if (run->exit_code != EXIT_VIOLATED && run->exit_code != EXIT_INCONCLUSIVE)
         return;
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
@@ -70,7 +72,7 @@ static void collect(const struct ended_run *run, struct shown_lines *self) {
      * long as its store has a leader. */
     if (self->quotes.phase == QUOTES_START_UP)
         log_quotes_fail(&self->quotes);
-    else if (state->is_store && !self->quotes.had_no_store)
+    else if (state->has_store && !self->quotes.was_store_unavailable)
         return;
 
     const struct log_quote *quotes[QUOTES_SHOWN_MAX];
@@ -79,7 +81,7 @@ static void collect(const struct ended_run *run, struct shown_lines *self) {
         self->matcher = line_matcher_open("");
 
     for (int i = 0; i < count; i++) {
-        struct shown_line *line = place_of(self, quotes[i]);
+        struct shown_line *line = find_or_add_line(self, quotes[i]);
         line->problem = quotes[i]->problem;
         line->advice = self->matcher != NULL ? line_matcher_advice(self->matcher, quotes[i]->rules,
                                                                    quotes[i]->problem)
@@ -105,7 +107,7 @@ static void describe_line(const struct shown_line *line, struct text *out) {
         text_addf(out, QUOTE_ADVICE_INDENT "%s\n", line->advice);
 }
 
-void quote_report_describe(const struct ended_run *run, struct text *out) {
+void quote_report_describe(const struct finished_run *run, struct text *out) {
     struct shown_lines shown;
     collect(run, &shown);
     for (int i = 0; i < shown.count; i++)
@@ -130,7 +132,7 @@ static void write_line(const struct shown_line *line, struct writer *out) {
     writer_end(out);
 }
 
-void quote_report_write(const struct ended_run *run, struct writer *out) {
+void quote_report_write(const struct finished_run *run, struct writer *out) {
     struct shown_lines shown;
     collect(run, &shown);
     if (shown.count > 0) {

@@ -6,6 +6,6 @@
 #include "runtime/io/writer.h"
 
 /* See subject_report.quote_logs. */
-void quote_report_describe(const struct ended_run *run, struct text *out);
+void quote_report_describe(const struct finished_run *run, struct text *out);
 /* Writes the member `log_lines`, if there are any; see assets/manual/traces.md. */
-void quote_report_write(const struct ended_run *run, struct writer *out);
+void quote_report_write(const struct finished_run *run, struct writer *out);

@@ -20,7 +20,7 @@
 #include "systems/subject/report/configuration_report.h"
 #include "systems/subject/trace/state.h"
 
-void sandbox_rephrase(struct report_phrases *phrases) {
+void sandbox_customize_phrases(struct report_phrases *phrases) {
     const char **meaning = phrases->setting;
     meaning[SETTING_SEED] = NULL;
     meaning[SETTING_CONFIG] = "The tester's own configuration files.";
@@ -64,7 +64,7 @@ static const char *const effects[SYSTEM_COMMAND_NONE] = {
     [SYSTEM_COMMAND_UNBLOCK] = "had this firewall rule removed",
 };
 
-void sandbox_caption(const struct command *command, const struct record_scene *scene,
+void sandbox_caption(const struct command *command, const struct command_context *scene,
                      struct text *out) {
     const enum system_command_kind kind = system_command_kind(command);
     switch (kind) {
@@ -84,32 +84,33 @@ void sandbox_caption(const struct command *command, const struct record_scene *s
         break;
     case SYSTEM_COMMAND_BLOCK:
     case SYSTEM_COMMAND_UNBLOCK:
-        caption_add_effect(command->who, scene->leader, effects[kind], out);
+        caption_add_effect(command->nodes, scene->leader, effects[kind], out);
         break;
     case SYSTEM_COMMAND_NONE:
         text_add(out, "This had no effect");
         break;
     default:
-        caption_add_effect(set_and(command->who, scene->live), scene->leader, effects[kind], out);
+        caption_add_effect(set_intersect(command->nodes, scene->live), scene->leader, effects[kind],
+                           out);
     }
 }
 
 bool sandbox_record_event(const struct run_record *record, const struct event *event) {
     /* If another node has switched it on, its start is not the effect of a `revive`. */
     return event->kind == EVENT_START && event->node < NODES_MAX &&
-           system_state(&record->state)->node[event->node].is_switched_on;
+           system_state(&record->state)->node[event->node].is_powered_on_by_peer;
 }
 
 static void write_client(const struct system_setup *setup, struct writer *out) {
     writer_begin(out, "client", '{');
-    writer_put(out, "yours", setup->has_users_client);
+    writer_put(out, "yours", setup->has_custom_client);
     writer_put(out, "name", setup->driver[0] != '\0' ? setup->driver : NULL);
     writer_measured(out, "timeout_us",
                     setup->driver_timeout_us > 0 ? setup->driver_timeout_us : SUMMARY_UNMEASURED);
     writer_end(out);
 }
 
-void sandbox_write_setup(const struct ended_run *run, struct writer *out) {
+void sandbox_write_setup(const struct finished_run *run, struct writer *out) {
     const struct system_setup *setup = system_setup(run->header);
     writer_put(out, "system", setup->system);
     writer_put(out, "timeouts", setup->timeouts);

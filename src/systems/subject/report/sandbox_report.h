@@ -13,13 +13,13 @@
 #include "runtime/io/writer.h"
 
 /* Sets the phrases that hold for both. */
-void sandbox_rephrase(struct report_phrases *phrases);
+void sandbox_customize_phrases(struct report_phrases *phrases);
 /* Adds the version of the system, the settings of the run, and then those of the system. */
 void sandbox_add_settings(struct document *document, const struct run_record *record);
 /* The caption() of both. */
-void sandbox_caption(const struct command *command, const struct record_scene *scene,
+void sandbox_caption(const struct command *command, const struct command_context *scene,
                      struct text *out);
 /* What the record_event() of both has in common. */
 bool sandbox_record_event(const struct run_record *record, const struct event *event);
 /* Writes the members "system", "timeouts" and "client", and those of the configuration. */
-void sandbox_write_setup(const struct ended_run *run, struct writer *out);
+void sandbox_write_setup(const struct finished_run *run, struct writer *out);

@@ -37,21 +37,21 @@
 
 #define LANE_WORKS LANE_LEADER
 #define LANE_STANDBY LANE_FOLLOWER
-#define LANE_STORE LANE_OWN
-#define LANE_STORE_LEADER (LANE_OWN + 1)
+#define LANE_STORE LANE_CUSTOM
+#define LANE_STORE_LEADER (LANE_CUSTOM + 1)
 
 /* ---- phrases ---- */
 
 static void describe_service(const struct trace_header *header, struct text *out) {
     const struct node_set store = header_store(header);
-    const struct node_set copies = header_copies(header);
+    const struct node_set instances = header_instances(header);
     text_addf(out, "This test ran %d cop%s of the service %s (%s) on one machine, in real time.",
-              set_count(copies), set_count(copies) == 1 ? "y" : "ies", header->programs.command,
-              short_names(copies).data);
+              set_count(instances), set_count(instances) == 1 ? "y" : "ies",
+              header->programs.command, short_names(instances).data);
     text_addf(out, " The store of their lock ran on %s.", short_names(store).data);
 }
 
-static void define_numbers(const char *definition[]) {
+static void define_metrics(const char *definition[]) {
     definition[SUMMARY_FAILOVER] =
         "The longest time from a fault that struck the working copy until another copy worked.";
     definition[SUMMARY_DOWNTIME] =
@@ -63,7 +63,7 @@ static void define_numbers(const char *definition[]) {
         "clients also measure the store's downtime and split brain.";
 }
 
-static void define_store_numbers(const char *definition[]) {
+static void define_store_metrics(const char *definition[]) {
     definition[SUMMARY_FAILOVER] =
         "The longest time from a fault that struck the store's leader until another node led it.";
     definition[SUMMARY_DOWNTIME] =
@@ -91,7 +91,7 @@ static void explain_settings(const char *meaning[]) {
     meaning[SETTING_RECOVER] = "The test fails if no copy works this long after the last fault.";
     meaning[SETTING_STABLE] =
         "The test fails if a working copy that reaches the store does not stay.";
-    meaning[SETTING_PATIENCE] =
+    meaning[SETTING_WAIT_TIMEOUT] =
         "The run ends if it has to wait longer than this for a copy to work.";
     meaning[SETTING_TIMEOUTS] = "Whether the store's own timeouts were shortened. Those of the "
                                 "service were left as they are.";
@@ -108,26 +108,27 @@ static void explain_settings(const char *meaning[]) {
     meaning[SETTING_IDLE] = "A copy without a line of work for this long had stopped working.";
 }
 
-static void rephrase(const struct trace_header *header, struct report_phrases *phrases) {
+static void customize_phrases(const struct trace_header *header, struct report_phrases *phrases) {
     const struct system_setup *setup = system_setup(header);
-    struct text about = text_in(phrases->about, sizeof phrases->about);
+    struct text about = text_init(phrases->description, sizeof phrases->description);
     describe_service(header, &about);
     text_format(phrases->name, sizeof phrases->name, "%s with its lock in %s, %s",
-                header->programs.command, setup->system, setup_timeouts_words(setup));
+                header->programs.command, setup->system, setup_timeouts_text(setup));
 
-    sandbox_rephrase(phrases);
-    define_numbers(phrases->definition);
-    define_store_numbers(phrases->store_definition);
+    sandbox_customize_phrases(phrases);
+    define_metrics(phrases->definition);
+    define_store_metrics(phrases->store_definition);
     explain_settings(phrases->setting);
     phrases->omits_lost_writes = true;
     phrases->precision = precision(setup);
-    phrases->check[PROPERTY_S2] =
+    phrases->check[PROPERTY_SINGLE_LEADER] =
         "two copies do not work under the same lock for longer than --overlap";
 
     if (setup->groups.has_job) {
-        phrases->check[PROPERTY_J1] = "no job is finished twice";
-        phrases->check[PROPERTY_J2] = "each period has its job, unless a fault excuses it";
-        phrases->check[PROPERTY_S2] =
+        phrases->check[PROPERTY_AT_MOST_ONCE] = "no job is finished twice";
+        phrases->check[PROPERTY_AT_LEAST_ONCE] =
+            "each period has its job, unless a fault excuses it";
+        phrases->check[PROPERTY_SINGLE_LEADER] =
             "two copies do not run the same job at once for longer than --overlap";
         phrases->definition[SUMMARY_SPLIT_BRAIN] =
             "The total time in which two copies ran the same job.";
@@ -136,8 +137,8 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
     phrases->prerequisites =
         "The service and its store must be installed. The test needs user namespaces, not root.";
     if (setup->store[0] == '\0') {
-        phrases->unrepeatable = "A trace does not have the --store of this service.";
-        phrases->missing_option = (struct option_given){ "store", "STORE", .has_text = true };
+        phrases->irreproducible_reason = "A trace does not have the --store of this service.";
+        phrases->missing_option = (struct parsed_option){ "store", "STORE", .has_text = true };
     }
 }
 
@@ -145,44 +146,44 @@ static void rephrase(const struct trace_header *header, struct report_phrases *p
 
 static void add_jobs(struct document *document, const struct summary *summary) {
     const struct job_examples *examples = summary_job_examples(summary);
-    struct text words = text_local(800);
-    summary_describe_jobs(summary, " and ", &words);
-    if (words.length == 0)
+    struct text text = text_local(800);
+    summary_describe_jobs(summary, " and ", &text);
+    if (text.length == 0)
         return;
 
     if (examples->repeat.times > 0) {
-        text_add(&words, "; ");
-        job_repeat_describe(&examples->repeat, &words);
+        text_add(&text, "; ");
+        job_repeat_describe(&examples->repeat, &text);
     }
     if (examples->skip.count > 0) {
-        text_add(&words, "; ");
-        job_skip_describe(&examples->skip, &words);
+        text_add(&text, "; ");
+        job_skip_describe(&examples->skip, &text);
     }
 
-    document_add(document, BLOCK_PARAGRAPH, "The run had %s.", words.data + strlen(" and "));
+    document_add(document, BLOCK_PARAGRAPH, "The run had %s.", text.data + strlen(" and "));
 }
 
 static void add_notes(struct document *document, const struct summary *summary,
                       const struct trace_header *header) {
     add_jobs(document, summary);
-    if (summary->is_split_timeless)
-        document_add_toned(document, BLOCK_PARAGRAPH, TONE_STRONG,
-                           "A single piece of work of one copy lay within the work of another. "
-                           "Such an overlap has no length.");
-    document_add(document, BLOCK_REMARK, "%s", precision(system_setup(header)));
+    if (summary->is_split_instantaneous)
+        document_add_with_tone(document, BLOCK_PARAGRAPH, TONE_STRONG,
+                               "A single piece of work of one copy lay within the work of another. "
+                               "Such an overlap has no length.");
+    document_add(document, BLOCK_NOTE, "%s", precision(system_setup(header)));
 }
 
 /* ---- the timeline ---- */
 
 static void set_lane(struct run_record *record, int lane, int64_t from_us, enum lane_state state) {
-    timeline_set(&record->timeline, lane, (struct lane_stretch){ from_us, state, 0 });
+    timeline_set(&record->timeline, lane, (struct lane_interval){ from_us, state, 0 });
 }
 
 /* Returns what the lane of a service's node shows while that does not work. */
 static enum lane_state state_without_work(const struct run_record *record, uint8_t node,
                                           int64_t now_us) {
     const enum lane_state state = run_record_lane_state(record, node, now_us);
-    if (state != LANE_FOLLOWER && state != LANE_LEADER && state != LANE_POWERLESS)
+    if (state != LANE_FOLLOWER && state != LANE_LEADER && state != LANE_STALE_LEADER)
         return state;
     if (!set_has(header_store(&record->header), node))
         return LANE_STANDBY;
@@ -193,15 +194,15 @@ static enum lane_state state_without_work(const struct run_record *record, uint8
 
 static bool shows_work(const struct timeline *timeline, uint8_t node) {
     int count;
-    const struct lane_stretch *stretch = timeline_stretches(timeline, node, &count);
-    return count > 0 && stretch[count - 1].state == LANE_WORKS;
+    const struct lane_interval *interval = timeline_intervals(timeline, node, &count);
+    return count > 0 && interval[count - 1].state == LANE_WORKS;
 }
 
 /* Returns when the stretch of a copy ended that has just ceased to work. */
 static int64_t worked_until_us(const struct work *work, uint8_t node) {
-    int64_t until_us = work->copy[node].worked_us;
-    for (uint8_t lock = 0; lock < work->lock_count && work->is_belief; lock++)
-        until_us = time_max(until_us, work->lock[lock].clock_us);
+    int64_t until_us = work->instance[node].worked_us;
+    for (uint8_t lock = 0; lock < work->lock_count && work->uses_begin_end; lock++)
+        until_us = time_max(until_us, work->lock[lock].summed_until_us);
     return until_us;
 }
 
@@ -227,124 +228,124 @@ static bool record_event(struct run_record *record, const struct event *event) {
     const bool restarts = event->kind == EVENT_ROLE && event->node < NODES_MAX &&
                           text_equal(event->role_name, ROLE_NAME_RESTARTING);
     if (restarts)
-        record->unsure[event->node] = LANE_STARTING;
+        record->polled_state[event->node] = LANE_STARTING;
     return restarts || sandbox_record_event(record, event);
 }
 
 /* ---- the result ---- */
 
-void service_report_describe_work(const struct ended_run *run, struct text *remarks) {
-    const struct system_state *state = run->own_state;
+void service_report_describe_work(const struct finished_run *run, struct text *notes) {
+    const struct system_state *state = run->private_state;
     const struct work *work = &state->work;
     const struct jobs jobs = jobs_at(&state->jobs, run->end_us);
-    jobs_describe(&jobs, remarks);
+    jobs_describe(&jobs, notes);
     if (work->groups.has_job)
-        jobs_describe_measure(&jobs, remarks);
+        jobs_describe_method(&jobs, notes);
     else
-        work_describe_measure(work, remarks);
+        work_describe_method(work, notes);
 }
 
 /* Tells of the worst overlap, however short it was, and what was judged. */
-static void describe_result(const struct ended_run *run, struct text *remarks,
+static void describe_result(const struct finished_run *run, struct text *notes,
                             struct text *details) {
-    const struct system_state *state = run->own_state;
+    const struct system_state *state = run->private_state;
     const struct work *work = &state->work;
-    const struct work_overlap worst = work_cost(work, run->end_us).worst;
+    const struct work_overlap worst = work_metrics(work, run->end_us).worst;
     (void)details;
 
     if (run->store->counts_writes && run->store->downtime_us > 0)
-        header_add_client(run->header, remarks);
-    text_add_char(remarks, '\n');
-    summary_describe_mishaps(run->store, "in the store, ", remarks);
+        header_describe_client(run->header, notes);
+    text_add_char(notes, '\n');
+    summary_describe_client_anomalies(run->store, "in the store, ", notes);
 
     if (worst.number > 0) {
         if (work->overlap_count > 1)
-            text_addf(remarks, "In the longest of %" PRIu32 " overlaps, ", work->overlap_count);
-        work_describe_overlap(work, &worst, remarks);
-        text_add(remarks,
-                 run->exit == EXIT_HOLDS ? ". To fail on that, give --overlap 0.\n" : ".\n");
+            text_addf(notes, "In the longest of %" PRIu32 " overlaps, ", work->overlap_count);
+        work_describe_overlap(work, &worst, notes);
+        text_add(notes,
+                 run->exit_code == EXIT_PASS ? ". To fail on that, give --overlap 0.\n" : ".\n");
     }
     if (work_needs_fencing(work, &worst))
-        text_add(remarks, WORK_FENCING_ADVICE "\n");
+        text_add(notes, WORK_FENCING_ADVICE "\n");
 
-    tokens_describe_late(&state->tokens, work, remarks);
-    text_add(remarks, state->tokens.late.number > 0 ? ".\n" : "");
-    service_report_describe_work(run, remarks);
+    tokens_describe_late(&state->tokens, work, notes);
+    text_add(notes, state->tokens.late.number > 0 ? ".\n" : "");
+    service_report_describe_work(run, notes);
 }
 
-static void explain(const struct ended_run *run, struct text *out) {
-    const struct system_state *state = run->own_state;
+static void explain(const struct finished_run *run, struct text *out) {
+    const struct system_state *state = run->private_state;
     jobs_describe_caveat(&state->jobs, &state->work, out);
 }
 
 /* Tokens are strings, since not every reader of JSON has numbers of 64 bits. */
-static void write_clash(const char *key, const struct token_clash *clash, const struct work *work,
-                        struct writer *out) {
-    if (clash->number == 0)
+static void write_token_conflict(const char *key, const struct token_conflict *conflict,
+                                 const struct work *work, struct writer *out) {
+    if (conflict->number == 0)
         return;
 
     writer_begin(out, key, '{');
-    writer_put(out, "count", (int64_t)clash->number);
-    writer_put(out, "t_us", clash->t_us);
-    writer_put(out, "lock", work->lock[clash->lock].name);
-    writer_put(out, "node", node_name(clash->node));
-    writer_put(out, "token", text_temp("%" PRIu64, clash->token));
-    writer_put(out, "earlier_node", node_name(clash->earlier_node));
-    writer_put(out, "earlier_token", text_temp("%" PRIu64, clash->earlier_token));
+    writer_put(out, "count", (int64_t)conflict->number);
+    writer_put(out, "t_us", conflict->t_us);
+    writer_put(out, "lock", work->lock[conflict->lock].name);
+    writer_put(out, "node", node_name(conflict->node));
+    writer_put(out, "token", text_temp("%" PRIu64, conflict->token));
+    writer_put(out, "earlier_node", node_name(conflict->earlier_node));
+    writer_put(out, "earlier_token", text_temp("%" PRIu64, conflict->earlier_token));
     writer_end(out);
 }
 
 static void write_locks(const struct work *work, int64_t end_us, struct writer *out) {
     writer_begin(out, "locks", '[');
     for (uint8_t i = 0; i < work->lock_count; i++) {
-        const struct work_cost cost = work_cost_of_lock(work, i, end_us);
+        const struct work_metrics metrics = work_metrics_of_lock(work, i, end_us);
         writer_begin(out, NULL, '{');
         writer_put(out, "name", work->lock[i].name);
         writer_put(out, "idle_us", work_idle_us(work, i));
-        writer_put(out, "downtime_us", cost.downtime_us);
-        writer_put(out, "split_brain_us", cost.split_us);
+        writer_put(out, "downtime_us", metrics.downtime_us);
+        writer_put(out, "split_brain_us", metrics.split_us);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-void service_report_write_work(const struct ended_run *run, struct writer *out) {
-    const struct system_state *state = run->own_state;
+void service_report_write_work(const struct finished_run *run, struct writer *out) {
+    const struct system_state *state = run->private_state;
     const struct work *work = &state->work;
-    const struct work_overlap worst = work_cost(work, run->end_us).worst;
+    const struct work_overlap worst = work_metrics(work, run->end_us).worst;
     writer_begin(out, "work", '{');
-    writer_put(out, "measured", work->is_belief ? "belief" : "work");
+    writer_put(out, "measured", work->uses_begin_end ? "belief" : "work");
     if (work->is_election && work->lock_count <= 1)
         writer_put(out, "idle_us", work_idle_us(work, 0));
     else
         write_locks(work, run->end_us, out);
 
-    write_clash("wrong_token", &state->tokens.wrong, work, out);
-    write_clash("late_token", &state->tokens.late, work, out);
+    write_token_conflict("wrong_token", &state->tokens.wrong, work, out);
+    write_token_conflict("late_token", &state->tokens.late, work, out);
     writer_put(out, "overlaps", (int64_t)work->overlap_count);
     if (worst.number > 0) {
-        struct text words = text_local(400);
-        work_describe_overlap(work, &worst, &words);
+        struct text text = text_local(400);
+        work_describe_overlap(work, &worst, &text);
         writer_begin(out, "longest_overlap", '{');
         writer_put(out, "from_us", worst.from_us);
         writer_put(out, "length_us", worst.length_us);
         writer_bool(out, "after_pause", worst.after_pause);
-        writer_put(out, "text", words.data);
+        writer_put(out, "text", text.data);
         writer_end(out);
     }
 
     writer_end(out);
 }
 
-static void write_result(const struct ended_run *run, struct writer *out) {
+static void write_result(const struct finished_run *run, struct writer *out) {
     sandbox_write_setup(run, out);
     quote_report_write(run, out);
     service_report_write_work(run, out);
 }
 
 const struct subject_report service_report = {
-    .rephrase = rephrase,
+    .customize_phrases = customize_phrases,
     .add_notes = add_notes,
     .add_settings = sandbox_add_settings,
     .describe_setup = configuration_describe,

@@ -8,6 +8,6 @@
 extern const struct subject_report service_report;
 
 /* Writes the member `work`: how it was judged, what each lock has cost, and the worst overlap. */
-void service_report_write_work(const struct ended_run *run, struct writer *out);
+void service_report_write_work(const struct finished_run *run, struct writer *out);
 /* Tells of repeated and skipped jobs, and of what was judged. */
-void service_report_describe_work(const struct ended_run *run, struct text *remarks);
+void service_report_describe_work(const struct finished_run *run, struct text *notes);

@@ -41,11 +41,11 @@
 #include "systems/subject/trace/writes.h"
 
 #define POLL_US (200 * US_PER_MS) /* between two questions for the role of a node */
-#define ROLES_ARE_LATE                                                                             \
+#define POLLING_DELAY_NOTE                                                                         \
     "Each node was asked for its role five times a second. A change of role is therefore seen up " \
     "to 0.2 s late"
 
-#define ROLES_BY_WORK                                                                              \
+#define ROLES_BY_WORK_NOTE                                                                         \
     "A node counted as the leader while its lines showed that it worked. The times are only as "   \
     "exact as these lines."
 
@@ -59,7 +59,7 @@ static void name_system(const struct trace_header *header, struct text *out) {
                                : text_temp("%s to %s", setup->system, setup->upgrade_version);
     if (setup->system[0] == '\0')
         text_addf(out, "%s", header->programs.command);
-    else if (text_starts(setup->system, setup->title))
+    else if (text_starts_with(setup->system, setup->title))
         text_addf(out, "%s", versions);
     else
         text_addf(out, "%s (%s)", setup->title, versions);
@@ -72,21 +72,21 @@ static void describe_load(const struct trace_header *header, struct text *out) {
         text_addf(out, " A client beside %s%s wrote up to ten times a second.",
                   set_count(with_client) == nodes ? "each node" : "each of ",
                   set_count(with_client) == nodes ? "" : short_names(with_client).data);
-    if (system_setup(header)->has_outside_client)
+    if (system_setup(header)->has_external_client)
         text_add(out, " Another client wrote from outside the cluster. In a partition, that client "
                       "reaches the larger side.");
 }
 
-static void define_numbers(const struct trace_header *header, struct report_phrases *phrases) {
+static void define_metrics(const struct trace_header *header, struct report_phrases *phrases) {
     const char **definition = phrases->definition;
-    phrases->precision = ROLES_ARE_LATE ".";
+    phrases->precision = POLLING_DELAY_NOTE ".";
     if (!system_setup(header)->has_clients) {
         definition[SUMMARY_LOST_WRITES] =
             "Acknowledged writes that are missing later. Measuring this takes clients.";
         return;
     }
 
-    definition[SUMMARY_DOWNTIME] = system_setup(header)->has_outside_client
+    definition[SUMMARY_DOWNTIME] = system_setup(header)->has_external_client
                                        ? "The total time in which no write of the outside client "
                                          "succeeded. A write that was lost later counts as failed."
                                        : "The total time in which no write succeeded. A write that "
@@ -99,19 +99,20 @@ static void define_numbers(const struct trace_header *header, struct report_phra
             ? "This system stores no data."
             : "Writes that were acknowledged, but were missing when they were read back.";
 
-    phrases->harmless_claims = "The clients of this test never had writes acknowledged by both, so "
-                               "that does not count as a split brain. Other clients might have.";
+    phrases->harmless_overlap =
+        "The clients of this test never had writes acknowledged by both, so "
+        "that does not count as a split brain. Other clients might have.";
 }
 
 static void explain_settings(const struct system_setup *setup, const char *meaning[]) {
-    meaning[SETTING_PATIENCE] =
+    meaning[SETTING_WAIT_TIMEOUT] =
         "The run ends if it has to wait longer than this for a single leader.";
     meaning[SETTING_KINDS] = "What these nodes were there for. Only members were expected to lead.";
     meaning[SETTING_LEADERS] = "With many, every node that took writes counted as a leader.";
 
     meaning[SETTING_STATE] = "The command that asked each node for its role.";
     meaning[SETTING_CLIENT] = "The command that wrote to the cluster and read the writes back.";
-    meaning[SETTING_OUTSIDE_CLIENT] = "Whether a client also ran on a machine that was no member.";
+    meaning[SETTING_EXTERNAL_CLIENT] = "Whether a client also ran on a machine that was no member.";
     meaning[SETTING_LOOKUP] = "Whether the clients also read, to find stale reads.";
     meaning[SETTING_MAX_STALE] = "The test fails if a client has stale reads for longer than this.";
     meaning[SETTING_MAX_LOST] = "The test fails if more acknowledged writes are lost than this.";
@@ -139,7 +140,7 @@ static void explain_settings(const struct system_setup *setup, const char *meani
 }
 
 /* For one's own system whose nodes print their work. */
-static void rephrase_for_work(const struct system_setup *setup, struct report_phrases *phrases) {
+static void set_work_phrases(const struct system_setup *setup, struct report_phrases *phrases) {
     const char **meaning = phrases->setting;
     meaning[SETTING_WORKS] = "A node worked as the leader while it printed such lines.";
     meaning[SETTING_BEGINS] = "With such a line, a node began to work as the leader.";
@@ -148,62 +149,63 @@ static void rephrase_for_work(const struct system_setup *setup, struct report_ph
     meaning[SETTING_EVERY] = "The period in which the leader was to run one job.";
     meaning[SETTING_OVERLAP] = "The test fails if two nodes work at once for longer than this, in "
                                "all, from one fault to the next.";
-    phrases->check[PROPERTY_S2] = "two nodes do not work at once for longer than --overlap";
+    phrases->check[PROPERTY_SINGLE_LEADER] =
+        "two nodes do not work at once for longer than --overlap";
 
     if (setup->has_roles_by_work)
-        phrases->precision = ROLES_BY_WORK;
+        phrases->precision = ROLES_BY_WORK_NOTE;
     if (setup->has_clients)
         return;
 
     phrases->definition[SUMMARY_DOWNTIME] = "The total time in which no node worked.";
     phrases->definition[SUMMARY_SPLIT_BRAIN] = "The total time in which two nodes worked.";
-    phrases->harmless_claims = "Only one of them worked, so that does not count as a split brain.";
+    phrases->harmless_overlap = "Only one of them worked, so that does not count as a split brain.";
 }
 
-static void rephrase(const struct trace_header *header, struct report_phrases *phrases) {
+static void customize_phrases(const struct trace_header *header, struct report_phrases *phrases) {
     const struct system_setup *setup = system_setup(header);
-    struct text name = text_in(phrases->name, sizeof phrases->name);
-    struct text about = text_in(phrases->about, sizeof phrases->about);
+    struct text name = text_init(phrases->name, sizeof phrases->name);
+    struct text about = text_init(phrases->description, sizeof phrases->description);
     name_system(header, &name);
     phrases_describe_nodes(header, name.data, &about);
     describe_load(header, &about);
     if (setup->system[0] != '\0')
-        text_addf(&name, ", %s", setup_timeouts_words(setup));
+        text_addf(&name, ", %s", setup_timeouts_text(setup));
 
-    sandbox_rephrase(phrases);
-    define_numbers(header, phrases);
+    sandbox_customize_phrases(phrases);
+    define_metrics(header, phrases);
     explain_settings(setup, phrases->setting);
     if (programs_print_work(&header->programs))
-        rephrase_for_work(setup, phrases);
+        set_work_phrases(setup, phrases);
 
     phrases->prerequisites =
         "The system must be installed; for those that come with ringleader, `ringleader list "
         "systems` says how. The test needs user namespaces, not root.";
-    const bool lacks_command = setup->has_roles_by_work
-                                   ? setup->has_clients && setup->client[0] == '\0'
-                                   : setup->state[0] == '\0';
-    if (header_is_own_system(header) && lacks_command)
-        phrases->unrepeatable =
+    const bool is_command_missing = setup->has_roles_by_work
+                                        ? setup->has_clients && setup->client[0] == '\0'
+                                        : setup->state[0] == '\0';
+    if (header_is_custom_system(header) && is_command_missing)
+        phrases->irreproducible_reason =
             "A trace does not have the --state and --client commands of this service.";
     if (setup->has_app && setup_count_app_commands(setup) == 0)
-        phrases->unrepeatable = "A trace does not have the --app and --request commands.";
+        phrases->irreproducible_reason = "A trace does not have the --app and --request commands.";
 }
 
 /* ---- sections ---- */
 
 /* Writes lines that say which client has measured, and what has happened to it. */
-static void describe_measuring(const struct summary *summary, const struct trace_header *header,
-                               struct text *out) {
+static void describe_client_notes(const struct summary *summary, const struct trace_header *header,
+                                  struct text *out) {
     if (summary->downtime_us != SUMMARY_UNMEASURED)
-        header_add_client(header, out);
+        header_describe_client(header, out);
     text_add_char(out, '\n');
-    summary_describe_mishaps(summary, "", out);
+    summary_describe_client_anomalies(summary, "", out);
 }
 
-static void add_client_remarks(struct document *document, const struct summary *summary,
-                               const struct trace_header *header) {
+static void add_client_notes(struct document *document, const struct summary *summary,
+                             const struct trace_header *header) {
     struct text lines = text_local(600);
-    describe_measuring(summary, header, &lines);
+    describe_client_notes(summary, header, &lines);
 
     for (const char *at = lines.data, *end = at + lines.length; at < end;) {
         size_t length;
@@ -223,11 +225,11 @@ static void add_clients(struct document *document, const struct summary *summary
                      toupper((unsigned char)clients.data[0]), clients.data + 1);
 
     summary_describe_stale(summary, &stale);
-    document_add_toned(document, BLOCK_PARAGRAPH,
-                       client_summary(summary)->stale_reads > 0 ? TONE_BAD : TONE_PLAIN,
-                       "%c%s. A read is stale if it lacks a write that was acknowledged before it "
-                       "began, and that was not lost.",
-                       toupper((unsigned char)stale.data[0]), stale.data + 1);
+    document_add_with_tone(
+        document, BLOCK_PARAGRAPH, client_summary(summary)->stale_reads > 0 ? TONE_BAD : TONE_PLAIN,
+        "%c%s. A read is stale if it lacks a write that was acknowledged before it "
+        "began, and that was not lost.",
+        toupper((unsigned char)stale.data[0]), stale.data + 1);
 }
 
 /* Is the failover longer than the downtime, by no more than the polling of roles can explain? */
@@ -238,14 +240,14 @@ static bool is_failover_seen_late(const struct summary *summary) {
 
 static void add_notes(struct document *document, const struct summary *summary,
                       const struct trace_header *header) {
-    add_client_remarks(document, summary, header);
+    add_client_notes(document, summary, header);
     if (summary->counts_writes)
         add_clients(document, summary);
-    sections_add_claims(document, summary, header);
+    sections_add_overlap_note(document, summary, header);
     if (system_setup(header)->has_roles_by_work)
-        document_add(document, BLOCK_REMARK, ROLES_BY_WORK);
+        document_add(document, BLOCK_NOTE, ROLES_BY_WORK_NOTE);
     else
-        document_add(document, BLOCK_REMARK, ROLES_ARE_LATE "%s.",
+        document_add(document, BLOCK_NOTE, POLLING_DELAY_NOTE "%s.",
                      is_failover_seen_late(summary)
                          ? ", which can make the failover longer than the downtime"
                          : "");
@@ -255,7 +257,7 @@ static void add_notes(struct document *document, const struct summary *summary,
 
 static int count_clients(const struct trace_header *header) {
     return set_count(header_client_nodes(header)) +
-           (system_setup(header)->has_outside_client ? 1 : 0);
+           (system_setup(header)->has_external_client ? 1 : 0);
 }
 
 static bool record_event(struct run_record *record, const struct event *event) {
@@ -279,7 +281,7 @@ static bool record_event(struct run_record *record, const struct event *event) {
 /* Writes the downtime of each client, and the stale reads.  Without the details it writes the first
  * only with an outside client, and the second only if there were any. */
 static void describe_clients(const struct summary *summary, bool with_details, struct text *out) {
-    if (with_details || client_summary(summary)->has_outside_client) {
+    if (with_details || client_summary(summary)->has_external_client) {
         summary_describe_clients(summary, out);
         text_add_char(out, '\n');
     }
@@ -290,33 +292,33 @@ static void describe_clients(const struct summary *summary, bool with_details, s
     }
 }
 
-static void describe_result(const struct ended_run *run, struct text *remarks,
+static void describe_result(const struct finished_run *run, struct text *notes,
                             struct text *details) {
-    const struct system_state *state = run->own_state;
+    const struct system_state *state = run->private_state;
     const struct writes *writes = &state->writes;
-    describe_measuring(run->summary, run->header, remarks);
-    if (run->exit == EXIT_HOLDS && state->has_clients && !writes->stores_nothing) {
-        health_describe_method(&state->health, remarks);
-        text_add_char(remarks, '\n');
+    describe_client_notes(run->summary, run->header, notes);
+    if (run->exit_code == EXIT_PASS && state->has_clients && !writes->stores_nothing) {
+        health_describe_method(&state->health, notes);
+        text_add_char(notes, '\n');
     }
 
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        if (!set_has(writes->read_apart, node))
+        if (!set_has(writes->read_separately, node))
             continue;
 
-        text_add(remarks, "read on its own, ");
-        writes_describe_lack(node, &writes->node[node].lack, remarks);
-        text_add_char(remarks, '\n');
+        text_add(notes, "read on its own, ");
+        writes_describe_missing(node, &writes->node[node].missing, notes);
+        text_add_char(notes, '\n');
     }
 
     if (run->summary->counts_writes)
-        describe_clients(run->summary, details != NULL, remarks);
-    app_report_describe_caveats(&state->app, remarks);
+        describe_clients(run->summary, details != NULL, notes);
+    app_report_describe_caveats(&state->app, notes);
 
     if (state->has_work) {
-        service_report_describe_work(run, remarks);
-        text_add_char(remarks, '\n');
-        jobs_describe_caveat(&state->jobs, &state->work, remarks);
+        service_report_describe_work(run, notes);
+        text_add_char(notes, '\n');
+        jobs_describe_caveat(&state->jobs, &state->work, notes);
     }
 
     if (details != NULL && writes->acknowledged > 0) {
@@ -325,14 +327,14 @@ static void describe_result(const struct ended_run *run, struct text *remarks,
     }
 }
 
-static void explain(const struct ended_run *run, struct text *out) {
-    const struct system_state *state = run->own_state;
+static void explain(const struct finished_run *run, struct text *out) {
+    const struct system_state *state = run->private_state;
     app_report_describe(run, out);
 
-    const struct work_overlap worst = work_cost(&state->work, run->end_us).worst;
+    const struct work_overlap worst = work_metrics(&state->work, run->end_us).worst;
     if (worst.number > 0 && state->work.ready_us != TIME_NEVER) {
         work_describe_overlap(&state->work, &worst, out);
-        text_add(out, run->exit == EXIT_HOLDS ? ", which --overlap allows\n" : "\n");
+        text_add(out, run->exit_code == EXIT_PASS ? ", which --overlap allows\n" : "\n");
     }
 
     tokens_describe_wrong(&state->tokens, &state->work, out);
@@ -341,7 +343,7 @@ static void explain(const struct ended_run *run, struct text *out) {
     text_add(out, state->tokens.late.number > 0 ? "\n" : "");
 }
 
-static const char *remedy_for_overlap(const struct work_overlap *overlap) {
+static const char *advice_for_overlap(const struct work_overlap *overlap) {
     static const char *const of_kind[] = {
         [OVERLAP_OF_LOCK] = "",
         [OVERLAP_FROM_START] = "see that the nodes find each other ($PEERS, --names), and that "
@@ -361,32 +363,33 @@ static const char *remedy_for_overlap(const struct work_overlap *overlap) {
                                   : "";
 }
 
-static const char *choose_remedy(const struct ended_run *run, enum property violated) {
+static const char *choose_advice(const struct finished_run *run, enum property violated) {
     const struct system_setup *setup = system_setup(run->header);
-    if (violated == PROPERTY_W1)
-        return setup->remedy[REMEDY_LOST_WRITES];
+    if (violated == PROPERTY_DURABILITY)
+        return setup->advice[ADVICE_LOST_WRITES];
 
-    const struct system_state *state = run->own_state;
-    const struct work_overlap worst = work_cost(&state->work, run->end_us).worst;
-    if (violated == PROPERTY_S2)
-        return worst.number > 0 ? remedy_for_overlap(&worst) : setup->remedy[REMEDY_SPLIT_BRAIN];
+    const struct system_state *state = run->private_state;
+    const struct work_overlap worst = work_metrics(&state->work, run->end_us).worst;
+    if (violated == PROPERTY_SINGLE_LEADER)
+        return worst.number > 0 ? advice_for_overlap(&worst) : setup->advice[ADVICE_SPLIT_BRAIN];
 
-    return violated == PROPERTY_O1 ? setup->remedy[REMEDY_DOWNTIME] : "";
+    return violated == PROPERTY_DOWNTIME_LIMIT ? setup->advice[ADVICE_DOWNTIME] : "";
 }
 
-static void remedy(const struct ended_run *run, enum property violated, struct text *out) {
-    const struct system_state *state = run->own_state;
-    const char *on_restart = system_setup(run->header)->remedy[REMEDY_LOST_ON_RESTART];
-    const size_t before = out->length;
+static void describe_advice(const struct finished_run *run, enum property violated,
+                            struct text *out) {
+    const struct system_state *state = run->private_state;
+    const char *on_restart = system_setup(run->header)->advice[ADVICE_LOST_ON_RESTART];
+    const size_t old_length = out->length;
 
-    if (violated == PROPERTY_W1 && run->summary->failovers == 0)
+    if (violated == PROPERTY_DURABILITY && run->summary->failovers == 0)
         server_settings_filter_advice(&state->settings, on_restart, out);
-    if (out->length == before)
-        server_settings_filter_advice(&state->settings, choose_remedy(run, violated), out);
+    if (out->length == old_length)
+        server_settings_filter_advice(&state->settings, choose_advice(run, violated), out);
 }
 
-static void write_result(const struct ended_run *run, struct writer *out) {
-    const struct system_state *state = run->own_state;
+static void write_result(const struct finished_run *run, struct writer *out) {
+    const struct system_state *state = run->private_state;
     app_report_write(run, out);
     sandbox_write_setup(run, out);
     quote_report_write(run, out);
@@ -396,20 +399,20 @@ static void write_result(const struct ended_run *run, struct writer *out) {
         return;
 
     const struct writes *writes = &state->writes;
-    const struct write_cost cost = writes_cost(writes, 0, run->end_us);
+    const struct write_metrics metrics = writes_metrics(writes, 0, run->end_us);
     writer_begin(out, "writes", '{');
     writer_put(out, "acknowledged", writes->acknowledged);
     writer_measured(out, "lost",
                     writes->stores_nothing ? SUMMARY_UNMEASURED : (int64_t)writes->lost);
-    writer_put(out, "outage_us", cost.pause_us);
-    writer_put(out, "outage_from_us", cost.pause_from_us);
-    writer_put(out, "two_writers_us", cost.two_us);
-    writer_lacks(out, writes);
+    writer_put(out, "outage_us", metrics.longest_gap_us);
+    writer_put(out, "outage_from_us", metrics.longest_gap_from_us);
+    writer_put(out, "two_writers_us", metrics.split_brain_us);
+    writer_missing_writes(out, writes);
     writer_end(out);
 }
 
 const struct subject_report system_report = {
-    .rephrase = rephrase,
+    .customize_phrases = customize_phrases,
     .add_notes = add_notes,
     .add_settings = sandbox_add_settings,
     .describe_setup = configuration_describe,
@@ -418,6 +421,6 @@ const struct subject_report system_report = {
     .describe_result = describe_result,
     .explain = explain,
     .quote_logs = quote_report_describe,
-    .remedy = remedy,
+    .add_advice = describe_advice,
     .write_result = write_result,
 };

@@ -27,76 +27,77 @@
 /* ---- fencing ---- */
 
 /* From now on, only later fencings of these nodes count. */
-static void forget_fencings(struct system_watch *own, const struct state *state,
-                            struct node_set nodes) {
+static void reset_fence_counts(struct system_watch *data, const struct state *state,
+                               struct node_set nodes) {
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (set_has(nodes, node))
-            own->fence_count[node] = system_state(state)->node[node].fence_count;
+            data->fence_count[node] = system_state(state)->node[node].fence_count;
     }
 }
 
 /* Returns those of the watch's targets that have been fenced. */
-static struct node_set fenced_targets(const struct system_watch *own, const struct state *state) {
+static struct node_set fenced_targets(const struct system_watch *data, const struct state *state) {
     struct node_set fenced = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (system_state(state)->node[node].fence_count > own->fence_count[node])
+        if (system_state(state)->node[node].fence_count > data->fence_count[node])
             fenced = set_with(fenced, node);
     }
 
-    return set_and(fenced, own->fence_targets);
+    return set_intersect(fenced, data->fence_targets);
 }
 
 static bool fencing_holds(const struct condition_query *query, struct condition_watch *watch) {
-    struct system_watch *own = system_watch(watch);
-    const bool is_negated = system_condition_is(query->condition, SYSTEM_CONDITION_UNFENCED);
+    struct system_watch *data = system_watch(watch);
+    const bool is_negated = system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED);
 
     /* A node that is fenced loses the role by which it was named. */
-    if (set_is_empty(own->fence_targets)) {
-        own->fence_targets = query->who;
+    if (set_is_empty(data->fence_targets)) {
+        data->fence_targets = query->who;
         if (is_negated)
-            forget_fencings(own, query->state, own->fence_targets);
+            reset_fence_counts(data, query->state, data->fence_targets);
     }
 
-    const struct node_set fenced = fenced_targets(own, query->state);
+    const struct node_set fenced = fenced_targets(data, query->state);
     if (is_negated)
         return set_is_empty(fenced);
-    return !set_is_empty(fenced) && (!query->has_who || set_equal(fenced, own->fence_targets));
+    return !set_is_empty(fenced) && (!query->has_who || set_equal(fenced, data->fence_targets));
 }
 
-static enum condition_outlook fencing_outlook(const struct condition_query *query,
-                                              const struct condition_watch *watch) {
+static enum condition_forecast fencing_forecast(const struct condition_query *query,
+                                                const struct condition_watch *watch) {
     (void)query;
-    return set_is_empty(system_watch(watch)->fence_targets) ? OUTLOOK_VACUOUS : OUTLOOK_OPEN;
+    return set_is_empty(system_watch(watch)->fence_targets) ? FORECAST_VACUOUS : FORECAST_UNDECIDED;
 }
 
 static void explain_fencing(const struct condition_query *query,
                             const struct condition_watch *watch, struct text *out) {
-    const struct system_watch *own = system_watch(watch);
-    const struct node_set fenced = fenced_targets(own, query->state);
+    const struct system_watch *data = system_watch(watch);
+    const struct node_set fenced = fenced_targets(data, query->state);
     const uint8_t first = set_first(fenced);
 
-    if (set_is_empty(own->fence_targets))
+    if (set_is_empty(data->fence_targets))
         text_add(out, "its words stand for no node");
-    else if (system_condition_is(query->condition, SYSTEM_CONDITION_UNFENCED) && first != NODE_NONE)
+    else if (system_condition_is(query->condition, SYSTEM_CONDITION_NEVER_FENCED) &&
+             first != NODE_NONE)
         text_addf(out, "%s has fenced %s",
                   node_name(system_state(query->state)->node[first].fenced_by), node_name(first));
     else
         text_addf(out, "no new fencing of %s",
-                  short_names(set_minus(own->fence_targets, fenced)).data);
+                  short_names(set_minus(data->fence_targets, fenced)).data);
 }
 
 static void fencing_decided(const struct condition_query *query, struct condition_watch *watch) {
-    struct system_watch *own = system_watch(watch);
+    struct system_watch *data = system_watch(watch);
     if (system_condition_is(query->condition, SYSTEM_CONDITION_FENCED))
-        forget_fencings(own, query->state, own->fence_targets);
-    own->fence_targets = SET_EMPTY;
+        reset_fence_counts(data, query->state, data->fence_targets);
+    data->fence_targets = SET_EMPTY;
 }
 
-static const struct condition_judge fencing_judge = {
+static const struct condition_evaluator fencing_evaluator = {
     .holds = fencing_holds,
-    .outlook = fencing_outlook,
+    .forecast = fencing_forecast,
     .explain = explain_fencing,
-    .decided = fencing_decided,
+    .on_decided = fencing_decided,
 };
 
 /* ---- logs ---- */
@@ -108,14 +109,14 @@ static bool prepare_search(const struct condition_query *query, struct condition
         return false;
 
     *out = system_command_make(SYSTEM_COMMAND_SEARCH_LOG);
-    out->who = query->who;
+    out->nodes = query->who;
 
     struct system_command *search = system_command(out);
-    text_copy(search->sought, sizeof search->sought, query->condition->text);
-    if (system_condition_is(query->condition, SYSTEM_CONDITION_UNLOGGED))
+    text_copy(search->search_text, sizeof search->search_text, query->condition->text);
+    if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_LOG))
         search->search_span = SEARCH_SO_FAR;
-    if (system_condition_is(query->condition, SYSTEM_CONDITION_QUIET))
-        search->search_span = SEARCH_LATELY;
+    if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_NEW_LOG))
+        search->search_span = SEARCH_SINCE_COMMAND;
 
     system_watch(watch)->search_number = system_state(query->state)->log_search.number + 1;
     return true;
@@ -128,21 +129,21 @@ static enum search_result result_of_search(const struct condition_query *query,
     const struct log_search *search = &system_state(query->state)->log_search;
     const uint64_t number = system_watch(watch)->search_number;
     if (search->number < number)
-        return SEARCH_OPEN;
+        return SEARCH_PENDING;
 
-    const bool is_own =
-        search->number == number && text_equal(search->sought, query->condition->text);
-    return is_own ? search->result : SEARCH_INCOMPLETE;
+    const bool is_same_search =
+        search->number == number && text_equal(search->search_text, query->condition->text);
+    return is_same_search ? search->result : SEARCH_INCOMPLETE;
 }
 
 static bool search_holds(const struct condition_query *query, struct condition_watch *watch) {
-    const bool wants_text = system_condition_is(query->condition, SYSTEM_CONDITION_LOGGED);
-    return result_of_search(query, watch) == (wants_text ? SEARCH_FOUND : SEARCH_ABSENT);
+    const bool expects_text = system_condition_is(query->condition, SYSTEM_CONDITION_LOGGED);
+    return result_of_search(query, watch) == (expects_text ? SEARCH_FOUND : SEARCH_ABSENT);
 }
 
-static enum condition_outlook search_outlook(const struct condition_query *query,
-                                             const struct condition_watch *watch) {
-    return result_of_search(query, watch) == SEARCH_OPEN ? OUTLOOK_OPEN : OUTLOOK_LOST;
+static enum condition_forecast search_forecast(const struct condition_query *query,
+                                               const struct condition_watch *watch) {
+    return result_of_search(query, watch) == SEARCH_PENDING ? FORECAST_UNDECIDED : FORECAST_FAILED;
 }
 
 static void explain_search(const struct condition_query *query, const struct condition_watch *watch,
@@ -160,31 +161,31 @@ static void explain_search(const struct condition_query *query, const struct con
         log_search_describe(search, out);
 }
 
-static const struct condition_judge log_judge = {
+static const struct condition_evaluator log_evaluator = {
     .prepare = prepare_search,
     .holds = search_holds,
-    .outlook = search_outlook,
+    .forecast = search_forecast,
     .explain = explain_search,
 };
 
 /* ---- actions ---- */
 
-static bool wants_failure(const struct condition_query *query) {
-    return system_condition_is(query->condition, SYSTEM_CONDITION_FAILS);
+static bool expects_failure(const struct condition_query *query) {
+    return system_condition_is(query->condition, SYSTEM_CONDITION_ACTION_FAILS);
 }
 
 static bool action_holds(const struct condition_query *query, struct condition_watch *watch) {
     (void)watch;
     const struct last_call *call = &system_state(query->state)->last_call;
-    const struct node_set found = wants_failure(query) ? call->failed : call->succeeded;
+    const struct node_set found = expects_failure(query) ? call->failed : call->succeeded;
     return !set_is_empty(found) && set_equal(found, call->nodes);
 }
 
-static enum condition_outlook action_outlook(const struct condition_query *query,
-                                             const struct condition_watch *watch) {
+static enum condition_forecast action_forecast(const struct condition_query *query,
+                                               const struct condition_watch *watch) {
     (void)watch;
     const struct last_call *call = &system_state(query->state)->last_call;
-    return set_equal(call->ended, call->nodes) ? OUTLOOK_LOST : OUTLOOK_OPEN;
+    return set_equal(call->ended, call->nodes) ? FORECAST_FAILED : FORECAST_UNDECIDED;
 }
 
 static void explain_action(const struct condition_query *query, const struct condition_watch *watch,
@@ -197,42 +198,43 @@ static void explain_action(const struct condition_query *query, const struct con
         text_add(out, "no action has been called");
     else if (!set_is_empty(running))
         text_addf(out, "it still runs on %s", short_names(running).data);
-    else if (wants_failure(query) && !set_is_empty(call->succeeded))
+    else if (expects_failure(query) && !set_is_empty(call->succeeded))
         text_addf(out, "it has succeeded on %s", short_names(call->succeeded).data);
     else
-        text_add(out, call->news);
+        text_add(out, call->result_text);
 }
 
-static const struct condition_judge action_judge = {
+static const struct condition_evaluator action_evaluator = {
     .holds = action_holds,
-    .outlook = action_outlook,
+    .forecast = action_forecast,
     .explain = explain_action,
 };
 
 /* ---- the application ---- */
 
 static bool is_app_settled(const struct condition_query *query, struct condition_watch *watch) {
-    return app_has_settled(&system_state(query->state)->app, watch->begun_us, query->state->now_us);
+    return app_has_settled(&system_state(query->state)->app, watch->started_us,
+                           query->state->now_us);
 }
 
-static const struct condition_judge app_judge = { .holds = is_app_settled };
+static const struct condition_evaluator app_evaluator = { .holds = is_app_settled };
 
 /* ---- scheduled jobs ---- */
 
 static bool has_job_begun(const struct condition_query *query, struct condition_watch *watch) {
     const struct work *work = &system_state(query->state)->work;
     const uint8_t leader = state_leader(query->state, query->now_us);
-    return leader != NODE_NONE && work->copy[leader].worked_us >= watch->begun_us;
+    return leader != NODE_NONE && work->instance[leader].worked_us >= watch->started_us;
 }
 
-static const struct condition_judge job_judge = { .holds = has_job_begun };
+static const struct condition_evaluator job_evaluator = { .holds = has_job_begun };
 
 /* ---- the evidence of a survey ---- */
 
 static struct node_set unhealthy_nodes(const struct condition_query *query,
                                        const struct condition_watch *watch) {
     return system_condition_is(query->condition, SYSTEM_CONDITION_STEADY)
-               ? steady_unhealthy(query->state, watch->begun_us, query->now_us)
+               ? steady_unhealthy(query->state, watch->started_us, query->now_us)
                : SET_EMPTY;
 }
 
@@ -242,14 +244,14 @@ static bool awaits_app(const struct condition_query *query) {
            app->condition != APP_RECOVERED;
 }
 
-static int64_t look_for_streak(const struct condition_query *query, struct condition_watch *watch) {
+static int64_t poll_streak(const struct condition_query *query, struct condition_watch *watch) {
     struct streak *streak = &system_watch(watch)->streak;
     const int64_t now_us = query->now_us;
-    if (watch->begun_us == TIME_NEVER || !set_is_empty(unhealthy_nodes(query, watch)))
+    if (watch->started_us == TIME_NEVER || !set_is_empty(unhealthy_nodes(query, watch)))
         *streak = streak_begin(now_us);
 
-    watch->begun_us = time_min(watch->begun_us, now_us);
-    watch->again_us = now_us + STEADY_POLL_US;
+    watch->started_us = time_min(watch->started_us, now_us);
+    watch->recheck_us = now_us + STEADY_POLL_US;
     streak_update(streak, query->state, now_us);
 
     const int64_t until_us =
@@ -273,8 +275,8 @@ static void explain_streak(const struct condition_query *query, const struct con
         text_add(out, "it has not held for long enough");
 }
 
-static const struct condition_judge streak_judge = { .look = look_for_streak,
-                                                     .explain = explain_streak };
+static const struct condition_evaluator streak_evaluator = { .poll = poll_streak,
+                                                             .explain = explain_streak };
 
 /* ---- the table ---- */
 
@@ -287,174 +289,175 @@ static const struct condition_judge streak_judge = { .look = look_for_streak,
 
 const struct condition_info system_conditions[] = {
     [SYSTEM_CONDITION_WRITES] = {
-        .words = "writes",
+        .keyword = "writes",
         .syntax = "writes [WHO]",
         .help = "a real system acknowledges a new write (of each client beside WHO)",
-        .shape = ARGUMENTS_NODES,
-        .traits = NEEDS_LEADER,
-        .judge = &writes_judge,
+        .arguments = ARGUMENTS_NODES,
+        .flags = NEEDS_LEADER,
+        .evaluator = &writes_evaluator,
         .lag_us = WRITES_LAG_US,
     },
     [SYSTEM_CONDITION_FENCED] = {
-        .words = "fenced",
+        .keyword = "fenced",
         .syntax = "fenced [WHO]",
         .help = "a real system has fenced some node, or each of WHO, since the last such line or "
                 "the start",
-        .shape = ARGUMENTS_NODES,
-        .traits = EXPECT_ONLY | EXPLAINS_ITSELF,
-        .judge = &fencing_judge,
-        .refusal = NO_FENCING,
+        .arguments = ARGUMENTS_NODES,
+        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION,
+        .evaluator = &fencing_evaluator,
+        .unsupported_message = NO_FENCING,
     },
-    [SYSTEM_CONDITION_UNFENCED] = {
-        .words = "never fenced",
+    [SYSTEM_CONDITION_NEVER_FENCED] = {
+        .keyword = "never fenced",
         .syntax = "never fenced [WHO]",
         .help = "no node (of WHO) is fenced until the run ends, or `for D`; the lines below go on",
-        .shape = ARGUMENTS_NODES,
-        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | SAYS_NEVER,
-        .judge = &fencing_judge,
-        .refusal = NO_FENCING,
+        .arguments = ARGUMENTS_NODES,
+        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | IS_INVARIANT,
+        .evaluator = &fencing_evaluator,
+        .unsupported_message = NO_FENCING,
     },
-    [SYSTEM_CONDITION_UNSERVED] = {
-        .words = "no writes",
+    [SYSTEM_CONDITION_NO_WRITES] = {
+        .keyword = "no writes",
         .syntax = "no writes [WHO] for D",
         .help = "a real system acknowledges no new write (of any client beside WHO) for D",
-        .shape = ARGUMENTS_NODES,
-        .traits = EXPECT_ONLY | NEEDS_FOR,
-        .judge = &writes_judge,
+        .arguments = ARGUMENTS_NODES,
+        .flags = EXPECT_ONLY | NEEDS_FOR,
+        .evaluator = &writes_evaluator,
         .lag_us = WRITES_LAG_US,
     },
     [SYSTEM_CONDITION_LOGGED] = {
-        .words = "log",
+        .keyword = "log",
         .syntax = "log [WHO] \"TEXT\"",
         .help = "a real system's node (of WHO) has logged TEXT since the last command",
-        .shape = ARGUMENTS_TEXT,
-        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | OUTLASTS_NODES,
-        .judge = &log_judge,
-        .no_for = LOGS_HAVE_NO_FOR,
+        .arguments = ARGUMENTS_TEXT,
+        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | WAITS_AFTER_EXIT,
+        .evaluator = &log_evaluator,
+        .for_error = LOGS_HAVE_NO_FOR,
     },
-    [SYSTEM_CONDITION_UNLOGGED] = {
-        .words = "no log",
+    [SYSTEM_CONDITION_NO_LOG] = {
+        .keyword = "no log",
         .syntax = "no log [WHO] \"TEXT\"",
         .help = "none has, since the start",
-        .shape = ARGUMENTS_TEXT,
-        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | OUTLASTS_NODES | LOOKS_BACK,
-        .judge = &log_judge,
-        .no_for = LOGS_HAVE_NO_FOR,
+        .arguments = ARGUMENTS_TEXT,
+        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | WAITS_AFTER_EXIT | CHECKS_HISTORY,
+        .evaluator = &log_evaluator,
+        .for_error = LOGS_HAVE_NO_FOR,
     },
-    [SYSTEM_CONDITION_QUIET] = {
-        .words = "no new log",
+    [SYSTEM_CONDITION_NO_NEW_LOG] = {
+        .keyword = "no new log",
         .syntax = "no new log [WHO] \"TEXT\"",
         .help = "none has, since the last command",
-        .shape = ARGUMENTS_TEXT,
-        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | OUTLASTS_NODES | LOOKS_BACK,
-        .judge = &log_judge,
-        .no_for = LOGS_HAVE_NO_FOR,
+        .arguments = ARGUMENTS_TEXT,
+        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | WAITS_AFTER_EXIT | CHECKS_HISTORY,
+        .evaluator = &log_evaluator,
+        .for_error = LOGS_HAVE_NO_FOR,
     },
-    [SYSTEM_CONDITION_SUCCEEDS] = {
-        .words = "action succeeds",
+    [SYSTEM_CONDITION_ACTION_SUCCEEDS] = {
+        .keyword = "action succeeds",
         .syntax = "action succeeds",
         .help = "the last `call` or `resign` of a real system succeeds on each of its nodes",
-        .shape = ARGUMENTS_NOTHING,
-        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | LOOKS_BACK,
-        .judge = &action_judge,
-        .refusal = NO_ACTIONS,
+        .arguments = ARGUMENTS_NOTHING,
+        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | CHECKS_HISTORY,
+        .evaluator = &action_evaluator,
+        .unsupported_message = NO_ACTIONS,
     },
-    [SYSTEM_CONDITION_FAILS] = {
-        .words = "action fails",
+    [SYSTEM_CONDITION_ACTION_FAILS] = {
+        .keyword = "action fails",
         .syntax = "action fails",
         .help = "it fails on each, or does not end in time",
-        .shape = ARGUMENTS_NOTHING,
-        .traits = EXPECT_ONLY | EXPLAINS_ITSELF | LOOKS_BACK,
-        .judge = &action_judge,
-        .refusal = NO_ACTIONS,
+        .arguments = ARGUMENTS_NOTHING,
+        .flags = EXPECT_ONLY | HAS_CUSTOM_EXPLANATION | CHECKS_HISTORY,
+        .evaluator = &action_evaluator,
+        .unsupported_message = NO_ACTIONS,
     },
-    [SYSTEM_CONDITION_KEPT] = {
-        .words = "nothing lost",
+    [SYSTEM_CONDITION_NOTHING_LOST] = {
+        .keyword = "nothing lost",
         .syntax = "nothing lost",
         .help = "a real system's clients read back all acknowledged writes, by default within "
                 "--set patience=DUR",
-        .shape = ARGUMENTS_NOTHING,
-        .traits = LOOKS_BACK,
-        .judge = &lost_writes_judge,
+        .arguments = ARGUMENTS_NOTHING,
+        .flags = CHECKS_HISTORY,
+        .evaluator = &lost_writes_evaluator,
     },
-    [SYSTEM_CONDITION_FRESH] = {
-        .words = "no stale reads",
+    [SYSTEM_CONDITION_NO_STALE_READS] = {
+        .keyword = "no stale reads",
         .syntax = "no stale reads",
         .help = "no read of these clients has lacked a write that was acknowledged before, and is "
                 "kept",
-        .shape = ARGUMENTS_NOTHING,
-        .traits = EXPECT_ONLY | LOOKS_BACK,
-        .judge = &stale_reads_judge,
+        .arguments = ARGUMENTS_NOTHING,
+        .flags = EXPECT_ONLY | CHECKS_HISTORY,
+        .evaluator = &stale_reads_evaluator,
     },
     [SYSTEM_CONDITION_APP_SETTLED] = {
-        .words = "app settled",
+        .keyword = "app settled",
         .syntax = "app settled",
         .help = "the application has recovered from the last fault, or its time is up, or the "
                 "cluster does not serve either",
-        .shape = ARGUMENTS_NOTHING,
-        .judge = &app_judge,
+        .arguments = ARGUMENTS_NOTHING,
+        .evaluator = &app_evaluator,
         .lag_us = 2 * WRITES_LAG_US,
-        .refusal = NO_APP,
+        .unsupported_message = NO_APP,
     },
     [SYSTEM_CONDITION_JOB] = {
-        .words = "job",
+        .keyword = "job",
         .syntax = "job",
         .help = "a copy of a scheduled service begins a job, and so is `leader`",
-        .shape = ARGUMENTS_NOTHING,
-        .judge = &job_judge,
-        .no_for = "a job begins at one moment, so it has no `for`",
-        .refusal = NO_JOBS,
+        .arguments = ARGUMENTS_NOTHING,
+        .evaluator = &job_evaluator,
+        .for_error = "a job begins at one moment, so it has no `for`",
+        .unsupported_message = NO_JOBS,
     },
     [SYSTEM_CONDITION_SERVED] = {
-        .words = "served",
+        .keyword = "served",
         .syntax = "served",
         .help = "for a few seconds, clients are served, or a reachable node works or leads",
-        .shape = ARGUMENTS_NOTHING,
-        .traits = NEEDS_LEADER,
-        .judge = &streak_judge,
-        .no_for = STREAKS_HAVE_NO_FOR,
+        .arguments = ARGUMENTS_NOTHING,
+        .flags = NEEDS_LEADER,
+        .evaluator = &streak_evaluator,
+        .for_error = STREAKS_HAVE_NO_FOR,
     },
     [SYSTEM_CONDITION_STEADY] = {
-        .words = "steady",
+        .keyword = "steady",
         .syntax = "steady",
         .help = "likewise, while all nodes run and have their roles, and the application has "
                 "recovered; `ready` compares their data",
-        .shape = ARGUMENTS_NOTHING,
-        .traits = NEEDS_LEADER,
-        .judge = &streak_judge,
-        .no_for = STREAKS_HAVE_NO_FOR,
+        .arguments = ARGUMENTS_NOTHING,
+        .flags = NEEDS_LEADER,
+        .evaluator = &streak_evaluator,
+        .for_error = STREAKS_HAVE_NO_FOR,
     },
 };
 
 bool system_condition_needs_clients(const struct condition *condition) {
-    const struct condition_judge *judge = condition_info_of(condition)->judge;
-    return judge == &writes_judge || judge == &lost_writes_judge || judge == &stale_reads_judge ||
-           condition_property(condition) == PROPERTY_W1;
+    const struct condition_evaluator *evaluator = condition_info_of(condition)->evaluator;
+    return evaluator == &writes_evaluator || evaluator == &lost_writes_evaluator ||
+           evaluator == &stale_reads_evaluator ||
+           condition_property(condition) == PROPERTY_DURABILITY;
 }
 
-const char *system_condition_unsuitable(const struct condition *condition,
-                                        const struct trace_header *run) {
-    const struct condition_judge *judge = condition_info_of(condition)->judge;
+const char *system_condition_unsupported_reason(const struct condition *condition,
+                                                const struct trace_header *run) {
+    const struct condition_evaluator *evaluator = condition_info_of(condition)->evaluator;
     const struct system_setup *setup = system_setup(run);
-    if (judge == &fencing_judge && !setup->has_fencing)
+    if (evaluator == &fencing_evaluator && !setup->has_fencing)
         return NO_FENCING;
-    if (judge == &action_judge && setup->actions[0] == '\0')
+    if (evaluator == &action_evaluator && setup->actions[0] == '\0')
         return NO_ACTIONS;
-    if (judge == &job_judge && !header_is_scheduled(run))
+    if (evaluator == &job_evaluator && !header_is_scheduled(run))
         return NO_JOBS;
-    if (judge == &app_judge || condition_property(condition) == PROPERTY_A1)
+    if (evaluator == &app_evaluator || condition_property(condition) == PROPERTY_APPLICATION)
         return setup->has_app ? NULL : NO_APP;
 
-    if (condition_property(condition) == PROPERTY_M1)
+    if (condition_property(condition) == PROPERTY_HEALTHY_MEMBERS)
         return "this property is checked after the last line; try `expect role`";
-    if (condition_property(condition) == PROPERTY_T1)
+    if (condition_property(condition) == PROPERTY_RISING_TOKENS)
         return setup->groups.has_token ? NULL
                                        : "this property is checked only with a group `token`";
-    if (condition_property(condition) == PROPERTY_W2)
+    if (condition_property(condition) == PROPERTY_STORE_DURABILITY)
         return header_limits_losses(run) ? NULL : "this property is checked only with `max-lost`";
 
-    const bool needs_limit = condition_property(condition) == PROPERTY_R1;
-    if ((judge == &stale_reads_judge || needs_limit) && setup->has_clients) {
+    const bool needs_limit = condition_property(condition) == PROPERTY_FRESH_READS;
+    if ((evaluator == &stale_reads_evaluator || needs_limit) && setup->has_clients) {
         if (!setup->has_lookups)
             return "these clients only write; to read, they need the verb `lookup` and --set "
                    "lookup=yes";
@@ -471,5 +474,5 @@ const char *system_condition_unsuitable(const struct condition *condition,
 
 void system_begin_watch(struct condition_watch *watch, const struct state *state) {
     system_watch(watch)->stale_reads = system_state(state)->stale.count;
-    forget_fencings(system_watch(watch), state, set_all(NODES_MAX));
+    reset_fence_counts(system_watch(watch), state, set_all(NODES_MAX));
 }

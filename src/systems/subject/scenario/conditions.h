@@ -10,15 +10,15 @@
 enum system_condition_kind {
     SYSTEM_CONDITION_WRITES,
     SYSTEM_CONDITION_FENCED,
-    SYSTEM_CONDITION_UNFENCED,
-    SYSTEM_CONDITION_UNSERVED,
+    SYSTEM_CONDITION_NEVER_FENCED,
+    SYSTEM_CONDITION_NO_WRITES,
     SYSTEM_CONDITION_LOGGED,
-    SYSTEM_CONDITION_UNLOGGED,
-    SYSTEM_CONDITION_QUIET,
-    SYSTEM_CONDITION_SUCCEEDS,
-    SYSTEM_CONDITION_FAILS,
-    SYSTEM_CONDITION_KEPT,
-    SYSTEM_CONDITION_FRESH,
+    SYSTEM_CONDITION_NO_LOG,
+    SYSTEM_CONDITION_NO_NEW_LOG,
+    SYSTEM_CONDITION_ACTION_SUCCEEDS,
+    SYSTEM_CONDITION_ACTION_FAILS,
+    SYSTEM_CONDITION_NOTHING_LOST,
+    SYSTEM_CONDITION_NO_STALE_READS,
     SYSTEM_CONDITION_APP_SETTLED,
     SYSTEM_CONDITION_JOB,
     SYSTEM_CONDITION_SERVED,
@@ -29,14 +29,14 @@ extern const struct condition_info system_conditions[SYSTEM_CONDITION_COUNT + 1]
 
 static inline bool system_condition_is(const struct condition *condition,
                                        enum system_condition_kind kind) {
-    return condition->own_info == &system_conditions[kind];
+    return condition->custom_info == &system_conditions[kind];
 }
 
 /* Is it about what clients write or read back? */
 bool system_condition_needs_clients(const struct condition *condition);
 /* Returns why the setup of this run lacks anything else that the condition needs, or NULL. */
-const char *system_condition_unsuitable(const struct condition *condition,
-                                        const struct trace_header *run);
+const char *system_condition_unsupported_reason(const struct condition *condition,
+                                                const struct trace_header *run);
 
 /* See subject_scenario.begin_watch(). */
 void system_begin_watch(struct condition_watch *watch, const struct state *state);

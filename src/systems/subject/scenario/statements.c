@@ -30,7 +30,7 @@
 #include "systems/subject/trace/state.h"
 
 #define FOR_SYSTEMS "this is for real systems (ringleader help systems)"
-#define DOES_NOT_TALK                                                                              \
+#define NO_NODE_PROTOCOL                                                                           \
     "a real system does not talk to ringleader; try `shutdown`, or `ringleader exec`"
 #define CANNOT_HOLD                                                                                \
     "the packets of a real system cannot be held; after a `cut`, TCP sends them again"
@@ -42,45 +42,46 @@ static const char *title_of(const struct system_setup *setup) {
 }
 
 /* Checks that a real system's file has this action. */
-static bool offers_action(const struct system_setup *setup, const char *action,
-                          struct statement_error *error) {
+static bool check_action(const struct system_setup *setup, const char *action,
+                         struct statement_error *error) {
     const char *system = title_of(setup);
     const struct action_names offered = action_names(setup->actions);
     const char *names[ACTIONS_MAX];
     if (action_is_listed(setup->actions, action))
         return true;
 
-    struct text offer = text_local(STATEMENT_MESSAGE_BYTES);
-    text_add(&offer, offered.count > 0 ? "its file offers " : "it needs a file with `# actions:`");
+    struct text available = text_local(STATEMENT_MESSAGE_BYTES);
+    text_add(&available,
+             offered.count > 0 ? "its file offers " : "it needs a file with `# actions:`");
     for (int i = 0; i < offered.count; i++) {
         names[i] = offered.name[i];
-        text_add_separator(&offer, i, offered.count, " and ");
-        text_addf(&offer, "`%s`", names[i]);
+        text_add_separator(&available, i, offered.count, " and ");
+        text_addf(&available, "`%s`", names[i]);
     }
 
     if (text_equal(action, VERB_RESIGN))
         return statement_fail(error, 1,
                               "%s has no action `resign` for a switchover: %s; try `shutdown`",
-                              system, offer.data);
+                              system, available.data);
 
     if (action_restarts_node(action))
         return statement_fail(error, 1, "`%s` needs the system's option upgrade-to=FOLDER", action);
 
-    const char *meant = text_nearest(action, names, (size_t)offered.count);
-    if (meant != NULL)
+    const char *suggestion = text_closest_match(action, names, (size_t)offered.count);
+    if (suggestion != NULL)
         return statement_fail(error, 1, "%s has no action `%s`; did you mean `%s`?", system, action,
-                              meant);
-    return statement_fail(error, 1, "%s has no action `%s`: %s", system, action, offer.data);
+                              suggestion);
+    return statement_fail(error, 1, "%s has no action `%s`: %s", system, action, available.data);
 }
 
 /* Checks that the system's file names the component that a command strikes. */
-static bool offers_component(const struct system_setup *setup, const struct command *command,
-                             struct statement_error *error) {
+static bool check_component(const struct system_setup *setup, const struct command *command,
+                            struct statement_error *error) {
     const char *system = title_of(setup);
-    const char *instead = command_info[command_kills_component(command)   ? COMMAND_CRASH
-                                       : command_stops_component(command) ? COMMAND_SHUTDOWN
-                                                                          : COMMAND_PAUSE]
-                              .word;
+    const char *alternative = command_info[command_kills_component(command)   ? COMMAND_CRASH
+                                           : command_stops_component(command) ? COMMAND_SHUTDOWN
+                                                                              : COMMAND_PAUSE]
+                                  .word;
     if (setup->component[command_component(command)][0] != '\0')
         return true;
 
@@ -88,26 +89,27 @@ static bool offers_component(const struct system_setup *setup, const struct comm
         return statement_fail(error, 1,
                               "%s has no manager beside its server: that needs a file with "
                               "`# manager:`; try `%s`",
-                              system, instead);
+                              system, alternative);
 
     return statement_fail(error, 1, "the file of %s names no server with `# server:`; try `%s`",
-                          system, instead);
+                          system, alternative);
 }
 
 /* Checks that an action has a target if it needs one, and none that it would ignore. */
-static bool suits_target(const struct statement *self, const struct system_setup *setup,
+static bool check_target(const struct statement *self, const struct system_setup *setup,
                          struct statement_error *error) {
-    const char *action = action_of(&self->command);
+    const char *action = command_action(&self->command);
     const bool is_required = action_is_listed(setup->required_target, action);
-    if (!command_has_target(&self->command, &self->words))
+    if (!command_has_target(&self->command, &self->selectors))
         return !is_required ||
                statement_fail(
                    error, 1,
                    "`%s` needs a target, as B is in `call %s A to B` and `call %s B on A`", action,
                    action, action);
 
-    const bool has_only_names = self->words.who[0] == 0 && !set_is_empty(self->command.target);
-    if (has_only_names && set_equal(self->command.who, self->command.target))
+    const bool has_only_names =
+        self->selectors.selectors[0] == 0 && !set_is_empty(self->command.target);
+    if (has_only_names && set_equal(self->command.nodes, self->command.target))
         return statement_fail(error, 1, "a node cannot be its own target; call `%s` on another one",
                               action);
 
@@ -118,20 +120,20 @@ static bool suits_target(const struct statement *self, const struct system_setup
                action, setup->title);
 }
 
-OWN_FITS(struct action_names, struct completion_words);
+PRIVATE_DATA_FITS(struct action_names, struct completions);
 
 /* Offers the names of the actions, if the word at the cursor is the one after `call`. */
-static void complete_action(struct completion_words *words, const struct trace_header *run,
+static void complete_action(struct completions *completion, const struct trace_header *run,
                             const char *text, size_t cursor) {
     struct reader in;
-    reader_init(&in, text, words->start, NODES_MAX);
-    if (!reader_word(&in, system_commands[SYSTEM_COMMAND_CALL].word) || reader_more(&in))
+    reader_init(&in, text, completion->start, NODES_MAX);
+    if (!reader_word(&in, system_commands[SYSTEM_COMMAND_CALL].word) || reader_has_word(&in))
         return;
 
-    struct action_names *names = OWN_DATA(struct action_names, words);
+    struct action_names *names = PRIVATE_DATA(struct action_names, completion);
     *names = action_names(system_setup(run)->actions);
     for (int i = 0; i < names->count; i++)
-        completion_offer(words, names->name[i], text, cursor);
+        completion_offer(completion, names->name[i], text, cursor);
 }
 
 /* ---- what suits a run ---- */
@@ -142,7 +144,8 @@ static bool needs_clients(const struct statement *statement) {
 }
 
 /* Returns why the sandboxes of this run cannot have the statement, or NULL. */
-static const char *unsuitable(const struct statement *statement, const struct trace_header *run) {
+static const char *unsupported_reason(const struct statement *statement,
+                                      const struct trace_header *run) {
     const struct command *command = &statement->command;
     const struct system_setup *setup = system_setup(run);
 
@@ -153,52 +156,53 @@ static const char *unsuitable(const struct statement *statement, const struct tr
         return "the clocks of a real system run at this machine's rate; `clock` makes one jump";
     if (command->kind == COMMAND_DISK && command->is_full && sizeof(void *) < sizeof(uint64_t))
         return "a full disk needs a 64-bit machine";
-    if (command_changes_rules(command) && system_command(command)->filter.with_outside &&
-        !setup->has_outside_client)
+    if (command_changes_rules(command) && system_command(command)->filter.with_external &&
+        !setup->has_external_client)
         return "this run has no outside client (ringleader help faults)";
-    if (command_is_midway(command))
-        return DOES_NOT_TALK;
+    if (command_is_deferred(command))
+        return NO_NODE_PROTOCOL;
 
-    return system_condition_unsuitable(&statement->condition, run);
+    return system_condition_unsupported_reason(&statement->condition, run);
 }
 
-static bool suits_system(const struct statement *statement, const struct trace_header *run,
-                         struct statement_error *error) {
+static bool system_supports(const struct statement *statement, const struct trace_header *run,
+                            struct statement_error *error) {
     const struct command *command = &statement->command;
     const struct system_setup *setup = system_setup(run);
 
     if (needs_clients(statement) && !setup->has_clients)
         return statement_fail(error, 1, "nobody writes: give --client COMMAND");
-    if (command_strikes_component(command))
-        return offers_component(setup, command, error);
-    if (action_of(command) != NULL)
-        return offers_action(setup, action_of(command), error) &&
-               suits_target(statement, setup, error);
+    if (command_targets_component(command))
+        return check_component(setup, command, error);
+    if (command_action(command) != NULL)
+        return check_action(setup, command_action(command), error) &&
+               check_target(statement, setup, error);
 
-    return statement_passes(error, unsuitable(statement, run));
+    return statement_fail_if(error, unsupported_reason(statement, run));
 }
 
 /* Can the command strike a copy of the service, or have one as its target? */
-static bool may_mean_copy(const struct statement *statement, const struct trace_header *run) {
-    const struct node_set named = set_or(statement->command.who, statement->command.target);
-    return who_uses(&statement->words, ~(unsigned)WHO_STORE_WORDS) ||
+static bool may_select_instance(const struct statement *statement, const struct trace_header *run) {
+    const struct node_set named = set_union(statement->command.nodes, statement->command.target);
+    return selectors_in_use(&statement->selectors, ~(unsigned)SELECTORS_STORE) ||
            !set_is_empty(set_minus(named, header_store(run)));
 }
 
 /* Does the command take a system that can fail over? */
 static bool needs_replicas(const struct command *command) {
-    if (command_strikes_component(command))
+    if (command_targets_component(command))
         return command_component(command) == COMPONENT_MANAGER;
-    return action_of(command) != NULL && text_equal(action_of(command), VERB_RESIGN);
+    return command_action(command) != NULL && text_equal(command_action(command), VERB_RESIGN);
 }
 
-static bool suits_service(const struct statement *statement, const struct trace_header *run,
-                          struct statement_error *error) {
+static bool service_supports(const struct statement *statement, const struct trace_header *run,
+                             struct statement_error *error) {
     const struct command *command = &statement->command;
     const uint8_t store_nodes = system_setup(run)->store_nodes;
-    const bool needs_file = command_strikes_component(command) || action_of(command) != NULL;
+    const bool needs_adapter =
+        command_targets_component(command) || command_action(command) != NULL;
 
-    if (needs_file && may_mean_copy(statement, run))
+    if (needs_adapter && may_select_instance(statement, run))
         return statement_fail(error, 1,
                               "a copy of a service has no actions, manager or server; name a node "
                               "of its store (%s), or `store leader`",
@@ -206,10 +210,10 @@ static bool suits_service(const struct statement *statement, const struct trace_
     if (store_nodes == 1 && needs_replicas(command))
         return statement_fail(
             error, 1, "a store of one node has no switchover and no manager; see --store-nodes");
-    if (system_condition_is(&statement->condition, SYSTEM_CONDITION_FRESH))
+    if (system_condition_is(&statement->condition, SYSTEM_CONDITION_NO_STALE_READS))
         return statement_fail(error, 1, "the clients of a store do not look for stale reads");
 
-    return suits_system(statement, run, error);
+    return system_supports(statement, run, error);
 }
 
 /* ---- the requirements of a scenario ---- */
@@ -225,7 +229,7 @@ static bool has_equal_voters(const struct trace_header *run) {
            (set_is_empty(voters) || set_count(voters) == run->elect.nodes);
 }
 
-static const char *why_unmet(enum requirement requirement, const struct trace_header *run) {
+static const char *unmet_reason(enum requirement requirement, const struct trace_header *run) {
     /* For a service, the setup describes its store, whose election is not under test. */
     const struct system_setup *setup = system_setup(run);
     const bool is_service = programs_are_service(&run->programs);
@@ -262,9 +266,9 @@ static const char *why_unmet(enum requirement requirement, const struct trace_he
 
 /* ---- answers ---- */
 
-static struct node_set answering(const struct command *command, const struct state *state) {
-    if (action_of(command) != NULL || command_strikes_component(command))
-        return command->who;
+static struct node_set responding_nodes(const struct command *command, const struct state *state) {
+    if (command_action(command) != NULL || command_targets_component(command))
+        return command->nodes;
     if (command->kind != COMMAND_REVIVE)
         return SET_EMPTY;
 
@@ -272,23 +276,23 @@ static struct node_set answering(const struct command *command, const struct sta
     struct node_set found = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const uint8_t manager = system_state(state)->node[node].component[COMPONENT_MANAGER];
-        if (manager == COMPONENT_IS_DOWN && !state->node[node].frozen)
+        if (manager == COMPONENT_IS_DOWN && !state->node[node].paused_by_command)
             found = set_with(found, node);
     }
 
-    return set_and(found, command->who);
+    return set_intersect(found, command->nodes);
 }
 
 /* `call` waits for the end of its action, but `resign` only for its beginning, so that faults can
  * strike during a switchover. */
-static bool is_answer(const struct command *command, const struct event *event) {
-    const struct system_event *told = system_event(event);
+static bool is_response(const struct command *command, const struct event *event) {
+    const struct system_event *payload = system_event(event);
     if (command->kind == COMMAND_REVIVE)
         return event->kind == EVENT_START || system_event_kind(event) == SYSTEM_EVENT_MANAGER;
-    if (command_strikes_component(command))
+    if (command_targets_component(command))
         return action_component(event) == command_component(command) &&
-               told->component_change != COMPONENT_STARTED &&
-               told->component_change != COMPONENT_RESUMED;
+               payload->component_change != COMPONENT_STARTED &&
+               payload->component_change != COMPONENT_RESUMED;
 
     return system_event_kind(event) == SYSTEM_EVENT_ACTION &&
            (command->kind == COMMAND_RESIGN || action_has_ended(event));
@@ -319,18 +323,18 @@ const struct subject_scenario system_scenario = {
         [FEATURE_IFDOWN] = { true, "`ifdown` is for real systems; `unplug` alone suits all nodes" },
         [FEATURE_SUCCESSOR] = { true, "only a real system can be told a successor" },
         [FEATURE_KINDS] = { true, KINDS_NEED_SYSTEM },
-        [FEATURE_TELL] = { .refusal = DOES_NOT_TALK },
-        [FEATURE_BEFORE_WRITE] = { .refusal = DOES_NOT_TALK },
-        [FEATURE_HOLD] = { .refusal = CANNOT_HOLD },
+        [FEATURE_TELL] = { .unsupported_message = NO_NODE_PROTOCOL },
+        [FEATURE_BEFORE_WRITE] = { .unsupported_message = NO_NODE_PROTOCOL },
+        [FEATURE_HOLD] = { .unsupported_message = CANNOT_HOLD },
     },
     .conditions = system_conditions,
     .faults = sandbox_faults,
-    .refusal = FOR_SYSTEMS,
-    .suits = suits_system,
-    .why_unmet = why_unmet,
+    .unsupported_message = FOR_SYSTEMS,
+    .validate = system_supports,
+    .unmet_reason = unmet_reason,
     .complete = complete_action,
-    .answering = answering,
-    .is_answer = is_answer,
+    .responding_nodes = responding_nodes,
+    .is_response = is_response,
     .begin_watch = system_begin_watch,
     .meter = workload_meter,
     .health = &member_health,
@@ -346,18 +350,18 @@ const struct subject_scenario service_scenario = {
         [FEATURE_STORE] = { true, "this run has no store; a service that is run with --store has "
                                   "one" },
         [FEATURE_SUCCESSOR] = { .is_supported = true },
-        [FEATURE_TELL] = { .refusal = DOES_NOT_TALK },
-        [FEATURE_BEFORE_WRITE] = { .refusal = DOES_NOT_TALK },
-        [FEATURE_HOLD] = { .refusal = CANNOT_HOLD },
+        [FEATURE_TELL] = { .unsupported_message = NO_NODE_PROTOCOL },
+        [FEATURE_BEFORE_WRITE] = { .unsupported_message = NO_NODE_PROTOCOL },
+        [FEATURE_HOLD] = { .unsupported_message = CANNOT_HOLD },
     },
     .conditions = system_conditions,
     .faults = sandbox_faults,
-    .refusal = FOR_SYSTEMS,
-    .suits = suits_service,
-    .why_unmet = why_unmet,
+    .unsupported_message = FOR_SYSTEMS,
+    .validate = service_supports,
+    .unmet_reason = unmet_reason,
     .complete = complete_action,
-    .answering = answering,
-    .is_answer = is_answer,
+    .responding_nodes = responding_nodes,
+    .is_response = is_response,
     .begin_watch = system_begin_watch,
     .meter = workload_meter,
 };

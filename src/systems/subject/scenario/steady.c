@@ -20,25 +20,25 @@
 
 struct node_set steady_reachable(const struct state *state) {
     const struct node_set voters =
-        system_state(state)->is_store ? system_state(state)->nodes : state_voters(state);
-    const struct node_set awake = state_awake(state);
+        system_state(state)->has_store ? system_state(state)->nodes : state_voters(state);
+    const struct node_set running = state_running(state);
     struct node_set found = SET_EMPTY;
-    int most = 0;
+    int max_votes = 0;
 
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        const int votes = set_count(set_and(state_component(state, node), voters));
-        if (!set_has(awake, node) || votes < most)
+        const int votes = set_count(set_intersect(state_component(state, node), voters));
+        if (!set_has(running, node) || votes < max_votes)
             continue;
 
-        found = set_with(votes > most ? SET_EMPTY : found, node);
-        most = votes;
+        found = set_with(votes > max_votes ? SET_EMPTY : found, node);
+        max_votes = votes;
     }
 
     return found;
 }
 
 /* Returns the client on the majority side that was served last; all zero if none was. */
-static struct client_writes latest_inside_client(const struct state *state) {
+static struct client_writes latest_internal_client(const struct state *state) {
     const struct client_writes *client = system_state(state)->writes.client;
     const struct node_set reachable = steady_reachable(state);
     struct client_writes latest = { 0 };
@@ -52,10 +52,10 @@ static struct client_writes latest_inside_client(const struct state *state) {
 }
 
 static int64_t longest_idle_us(const struct work *work) {
-    int64_t most_us = 0;
+    int64_t max_us = 0;
     for (uint8_t lock = 0; lock < work->lock_count; lock++)
-        most_us = time_max(most_us, work_idle_us(work, lock));
-    return most_us;
+        max_us = time_max(max_us, work_idle_us(work, lock));
+    return max_us;
 }
 
 /* Returns the latest time at or after which these nodes have worked under every lock. */
@@ -63,9 +63,9 @@ static int64_t last_work_us(const struct work *work, struct node_set nodes, int6
     int64_t all_us = work->lock_count > 0 ? now_us : TIME_PAST;
 
     for (const struct work_lock *lock = work->lock; lock < work->lock + work->lock_count; lock++) {
-        int64_t last_us = set_is_empty(set_and(lock->open, nodes)) ? TIME_PAST : now_us;
+        int64_t last_us = set_is_empty(set_intersect(lock->open, nodes)) ? TIME_PAST : now_us;
         for (uint8_t node = 0; node < NODES_MAX; node++) {
-            const struct work_stretch *interval = &lock->stretch[node];
+            const struct work_interval *interval = &lock->interval[node];
             if (set_has(nodes, node))
                 last_us = time_max(last_us, time_max(interval->first_us, interval->last_us));
         }
@@ -91,25 +91,27 @@ static void extend_streak(struct streak *self, int64_t success_us, int64_t max_g
 }
 
 void streak_update(struct streak *self, const struct state *state, int64_t now_us) {
-    const struct system_state *own = system_state(state);
+    const struct system_state *system = system_state(state);
 
-    if (state_store_is_away(state)) {
+    if (state_store_is_unavailable(state)) {
         *self = streak_begin(now_us); /* no lock protects such work */
-    } else if (state_goes_by_work(state)) {
-        extend_streak(self, last_work_us(&own->work, steady_reachable(state), now_us),
-                      time_max(longest_idle_us(&own->work), MAX_GAP_US));
-    } else if (own->has_clients) {
+    } else if (state_is_measured_by_work(state)) {
+        extend_streak(self, last_work_us(&system->work, steady_reachable(state), now_us),
+                      time_max(longest_idle_us(&system->work), MAX_GAP_US));
+    } else if (system->has_clients) {
         /* A slow client may take as long for its next write as for the last. */
-        const struct client_writes client = own->writes.has_outside
-                                                ? own->writes.client[CLIENT_OUTSIDE]
-                                                : latest_inside_client(state);
-        if (client.last_asked_us >= self->from_us)
-            extend_streak(self, client.last_us, MAX_GAP_US + client.last_us - client.last_asked_us);
+        const struct client_writes client = system->writes.has_external_client
+                                                ? system->writes.client[CLIENT_EXTERNAL]
+                                                : latest_internal_client(state);
+        if (client.last_requested_us >= self->from_us)
+            extend_streak(self, client.last_us,
+                          MAX_GAP_US + client.last_us - client.last_requested_us);
 
         /* The earlier writes of a batch count, too. */
         if (self->first_us == client.last_us)
-            self->first_us = time_max(client.unbroken_us, self->from_us);
-    } else if (!set_is_empty(set_and(state_leaders(state, now_us), steady_reachable(state)))) {
+            self->first_us = time_max(client.streak_start_us, self->from_us);
+    } else if (!set_is_empty(
+                   set_intersect(state_leaders(state, now_us), steady_reachable(state)))) {
         extend_streak(self, now_us, WRITES_GAP_US);
     }
 
@@ -143,14 +145,16 @@ int64_t steady_window_us(const struct state *state, int64_t overlap_us) {
 }
 
 const char *steady_unserved_text(const struct state *state) {
-    const struct system_state *own = system_state(state);
-    if (state_store_is_away(state))
+    const struct system_state *system = system_state(state);
+    if (state_store_is_unavailable(state))
         return "the store did not serve";
-    if (state_goes_by_work(state))
-        return own->is_store ? "no reachable copy kept working" : "no reachable node kept working";
-    if (!own->has_clients)
+    if (state_is_measured_by_work(state))
+        return system->has_store ? "no reachable copy kept working"
+                                 : "no reachable node kept working";
+    if (!system->has_clients)
         return "no reachable node led";
-    return own->writes.has_outside ? "the outside client was not served" : "no client was served";
+    return system->writes.has_external_client ? "the outside client was not served"
+                                              : "no client was served";
 }
 
 /* ---- health ---- */
@@ -160,21 +164,24 @@ static const char *worker_problem(const struct state *state, uint8_t node, int64
     const struct work *work = &system_state(state)->work;
     const char *role = state->node[node].role_name;
 
-    if (!set_has(state_awake(state), node))
+    if (!set_has(state_running(state), node))
         return "does not run";
     if (role[0] == '\0' || text_equal(role, ROLE_NAME_STARTING))
         return "is still starting";
     if (set_has(work_split_at(work, now_us), node))
         return "is not the only one that works";
-    return work->copy[node].unanswered_us != TIME_NEVER ? "waits for an answer from the store"
-                                                        : NULL;
+    return work->instance[node].store_wait_since_us != TIME_NEVER
+               ? "waits for an answer from the store"
+               : NULL;
 }
 
 /* Returns the copies that are being restarted after an exit.  Some services exit whenever the lock
  * is taken, so that counts only if another standby has kept running since from_us. */
-static struct node_set crashing_copies(const struct state *state, int64_t from_us, int64_t now_us) {
+static struct node_set crashing_instances(const struct state *state, int64_t from_us,
+                                          int64_t now_us) {
     const struct work *work = &system_state(state)->work;
-    const struct node_set standbys = set_minus(state_copies(state), work_all_workers(work, now_us));
+    const struct node_set standbys =
+        set_minus(state_instances(state), work_all_workers(work, now_us));
     struct node_set restarting = SET_EMPTY;
     bool has_stable_standby = false;
 
@@ -182,7 +189,7 @@ static struct node_set crashing_copies(const struct state *state, int64_t from_u
         if (text_equal(state->node[node].role_name, ROLE_NAME_RESTARTING))
             restarting = set_with(restarting, node);
         else if (set_has(standbys, node) && node != work_last_worker(work))
-            has_stable_standby |= work->copy[node].started_us <= from_us;
+            has_stable_standby |= work->instance[node].started_us <= from_us;
     }
 
     return has_stable_standby ? restarting : SET_EMPTY;
@@ -192,13 +199,13 @@ struct node_set steady_unhealthy(const struct state *state, int64_t from_us, int
     if (!system_state(state)->has_roles_by_work)
         return health_unready(state, set_all(state->elect.nodes), now_us);
 
-    struct node_set found = crashing_copies(state, from_us, now_us);
+    struct node_set found = crashing_instances(state, from_us, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (worker_problem(state, node, now_us) != NULL)
             found = set_with(found, node);
     }
 
-    return set_and(found, state_copies(state));
+    return set_intersect(found, state_instances(state));
 }
 
 void steady_describe_unhealthy(const struct state *state, struct node_set nodes, int64_t now_us,

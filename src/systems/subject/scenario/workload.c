@@ -24,111 +24,119 @@
 /* ---- are the clients served? ---- */
 
 /* Is the demand about this client? */
-static bool is_asked(const struct state *state, const struct write_demand *demand, uint8_t client) {
+static bool applies_to_client(const struct state *state,
+                              const struct write_requirement *requirement, uint8_t client) {
     const struct node_set with_client = system_state(state)->with_client;
-    if (!set_is_empty(demand->who))
-        return set_has(set_and(demand->who, with_client), client);
-    return system_state(state)->writes.has_outside ? client == CLIENT_OUTSIDE
-                                                   : set_has(with_client, client);
+    if (!set_is_empty(requirement->nodes))
+        return set_has(set_intersect(requirement->nodes, with_client), client);
+    return system_state(state)->writes.has_external_client ? client == CLIENT_EXTERNAL
+                                                           : set_has(with_client, client);
 }
 
 /* Returns where the client's latest run of writes without a pause begins, but not before the
  * demand.  A first write within WRITES_GAP_US leaves no pause. */
-static int64_t run_begins_us(const struct client_writes *client,
-                             const struct write_demand *demand) {
-    return client->unbroken_us <= demand->from_us + WRITES_GAP_US ? demand->from_us
-                                                                  : client->unbroken_us;
+static int64_t streak_start_us(const struct client_writes *client,
+                               const struct write_requirement *requirement) {
+    return client->streak_start_us <= requirement->from_us + WRITES_GAP_US
+               ? requirement->from_us
+               : client->streak_start_us;
 }
 
-static bool meets(const struct client_writes *client, const struct write_demand *demand) {
-    return client->last_asked_us >= demand->from_us && client->reported_us <= demand->by_us &&
-           client->last_us >= run_begins_us(client, demand) + demand->for_us;
+static bool meets_requirement(const struct client_writes *client,
+                              const struct write_requirement *requirement) {
+    return client->last_requested_us >= requirement->from_us &&
+           client->reported_us <= requirement->deadline_us &&
+           client->last_us >= streak_start_us(client, requirement) + requirement->duration_us;
 }
 
 /* Takes in which clients meet the demand by now.  Call it after each event. */
-static void note_writes(const struct state *state, struct write_demand *demand) {
+static void update_requirement(const struct state *state, struct write_requirement *requirement) {
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
-        demand->is_met[client] |= meets(&system_state(state)->writes.client[client], demand);
+        requirement->is_met[client] |=
+            meets_requirement(&system_state(state)->writes.client[client], requirement);
 }
 
 /* Is the demand met? */
-static bool has_writes(const struct state *state, const struct write_demand *demand) {
+static bool has_writes(const struct state *state, const struct write_requirement *requirement) {
     bool any = false, all = true;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
-        if (!is_asked(state, demand, client))
+        if (!applies_to_client(state, requirement, client))
             continue;
-        any |= demand->is_met[client];
-        all &= demand->is_met[client];
+        any |= requirement->is_met[client];
+        all &= requirement->is_met[client];
     }
 
-    return any && (all || set_is_empty(demand->who));
+    return any && (all || set_is_empty(requirement->nodes));
 }
 
-/* Is the demand about some client, and has none of those met it?  If not, and `why` is not NULL, it
- * adds "; ..." to that. */
-static bool lacks_writes(const struct state *state, const struct write_demand *demand,
-                         struct text *why) {
+/* Is the demand about some client, and has none of those met it?  If not, and `reason` is not NULL,
+ * it adds "; ..." to that. */
+static bool has_no_writes(const struct state *state, const struct write_requirement *requirement,
+                          struct text *reason) {
     bool has_client = false;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
-        if (!is_asked(state, demand, client))
+        if (!applies_to_client(state, requirement, client))
             continue;
 
         has_client = true;
-        if (!demand->is_met[client])
+        if (!requirement->is_met[client])
             continue;
 
-        if (why != NULL)
-            text_addf(why, "; %s was served", client_name(client).data);
+        if (reason != NULL)
+            text_addf(reason, "; %s was served", client_name(client).data);
         return false;
     }
 
-    if (!has_client && why != NULL)
-        text_addf(why, "; no client runs on %s", short_names(demand->who).data);
+    if (!has_client && reason != NULL)
+        text_addf(reason, "; no client runs on %s", short_names(requirement->nodes).data);
     return has_client;
 }
 
 /* Is it known at now_us that the writes have not gone on without a pause since the demand began? */
-static bool writes_have_paused(const struct state *state, const struct write_demand *demand,
-                               int64_t now_us) {
+static bool writes_have_paused(const struct state *state,
+                               const struct write_requirement *requirement, int64_t now_us) {
     bool any = false, all = true;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         const struct client_writes *writes = &system_state(state)->writes.client[client];
-        if (!is_asked(state, demand, client))
+        if (!applies_to_client(state, requirement, client))
             continue;
 
-        const bool is_silent = now_us > time_max(writes->last_us, demand->from_us) + WRITES_LAG_US;
-        const bool has_paused = !demand->is_met[client] &&
-                                (is_silent || run_begins_us(writes, demand) != demand->from_us);
+        const bool is_silent =
+            now_us > time_max(writes->last_us, requirement->from_us) + WRITES_LAG_US;
+        const bool has_paused =
+            !requirement->is_met[client] &&
+            (is_silent || streak_start_us(writes, requirement) != requirement->from_us);
         any |= has_paused;
         all &= has_paused;
     }
 
-    return set_is_empty(demand->who) ? all : any;
+    return set_is_empty(requirement->nodes) ? all : any;
 }
 
 /* Adds "; ..." about the clients that do not meet the demand. */
-static void add_unserved(const struct state *state, const struct write_demand *demand,
+static void add_unserved(const struct state *state, const struct write_requirement *requirement,
                          struct text *out) {
-    if (set_is_empty(demand->who) && !system_state(state)->writes.has_outside) {
+    if (set_is_empty(requirement->nodes) && !system_state(state)->writes.has_external_client) {
         text_addf(out, "; the last write was acknowledged at %s",
                   short_seconds(system_state(state)->writes.last_us).data);
         return;
     }
 
     const struct node_set with_client = system_state(state)->with_client;
-    if (!set_is_empty(demand->who) && set_is_empty(set_and(demand->who, with_client)))
-        text_addf(out, "; no client runs on %s", short_names(demand->who).data);
+    if (!set_is_empty(requirement->nodes) &&
+        set_is_empty(set_intersect(requirement->nodes, with_client)))
+        text_addf(out, "; no client runs on %s", short_names(requirement->nodes).data);
 
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         const struct client_writes *writes = &system_state(state)->writes.client[client];
-        if (!is_asked(state, demand, client) || demand->is_met[client])
+        if (!applies_to_client(state, requirement, client) || requirement->is_met[client])
             continue;
 
         text_addf(out, "; %s ", client_name(client).data);
         if (writes->last_us == 0)
             text_add(out, "was never served");
-        else if (run_begins_us(writes, demand) != demand->from_us)
-            text_addf(out, "had to wait until %s", short_seconds(writes->unbroken_us).data);
+        else if (streak_start_us(writes, requirement) != requirement->from_us)
+            text_addf(out, "had to wait until %s", short_seconds(writes->streak_start_us).data);
         else
             text_addf(out, "was last served at %s", short_seconds(writes->last_us).data);
     }
@@ -136,65 +144,66 @@ static void add_unserved(const struct state *state, const struct write_demand *d
 
 /* The nodes are those that WHO stands for when it first stands for any.  `writes` holds until a
  * pause is known, so only an `expect` with `for` fails before its end. */
-static int64_t look_for_writes(const struct condition_query *query, struct condition_watch *watch) {
+static int64_t poll_writes(const struct condition_query *query, struct condition_watch *watch) {
     const struct condition *condition = query->condition;
     const struct state *state = query->state;
-    const int64_t now_us = query->now_us, span_us = condition_span_us(condition, state);
-    const bool is_negated = system_condition_is(condition, SYSTEM_CONDITION_UNSERVED);
-    struct write_demand *demand = &system_watch(watch)->demand;
+    const int64_t now_us = query->now_us, span_us = condition_duration_us(condition, state);
+    const bool is_negated = system_condition_is(condition, SYSTEM_CONDITION_NO_WRITES);
+    struct write_requirement *requirement = &system_watch(watch)->requirement;
 
-    if (watch->begun_us == TIME_NEVER) {
-        watch->begun_us = now_us;
-        *demand = (struct write_demand){
+    if (watch->started_us == TIME_NEVER) {
+        watch->started_us = now_us;
+        *requirement = (struct write_requirement){
             .from_us = now_us,
-            .by_us = condition->has_within || is_negated ? now_us + span_us : TIME_NEVER,
-            .for_us = condition->lasting && !is_negated ? span_us : 0,
+            .deadline_us = condition->has_within || is_negated ? now_us + span_us : TIME_NEVER,
+            .duration_us = condition->is_sustained && !is_negated ? span_us : 0,
         };
     }
 
-    if (query->has_who && set_is_empty(demand->who)) {
-        demand->who = query->who;
-        if (set_is_empty(demand->who))
+    if (query->has_who && set_is_empty(requirement->nodes)) {
+        requirement->nodes = query->who;
+        if (set_is_empty(requirement->nodes))
             return TIME_NEVER;
     }
 
-    note_writes(state, demand);
+    update_requirement(state, requirement);
     if (is_negated) {
-        const bool has_none = lacks_writes(state, demand, NULL);
-        watch->since_us = has_none ? watch->begun_us : TIME_NEVER;
-        watch->again_us = demand->by_us + WRITES_LAG_US;
-        return has_none && now_us >= watch->again_us ? now_us : TIME_NEVER;
+        const bool has_none = has_no_writes(state, requirement, NULL);
+        watch->since_us = has_none ? watch->started_us : TIME_NEVER;
+        watch->recheck_us = requirement->deadline_us + WRITES_LAG_US;
+        return has_none && now_us >= watch->recheck_us ? now_us : TIME_NEVER;
     }
 
-    watch->since_us = writes_have_paused(state, demand, now_us) ? TIME_NEVER : watch->begun_us;
-    watch->again_us = now_us + WRITES_GAP_US;
-    return has_writes(state, demand) ? now_us : TIME_NEVER;
+    watch->since_us =
+        writes_have_paused(state, requirement, now_us) ? TIME_NEVER : watch->started_us;
+    watch->recheck_us = now_us + WRITES_GAP_US;
+    return has_writes(state, requirement) ? now_us : TIME_NEVER;
 }
 
 static void explain_writes(const struct condition_query *query, const struct condition_watch *watch,
                            struct text *out) {
-    if (system_condition_is(query->condition, SYSTEM_CONDITION_UNSERVED))
-        (void)lacks_writes(query->state, &system_watch(watch)->demand, out);
+    if (system_condition_is(query->condition, SYSTEM_CONDITION_NO_WRITES))
+        (void)has_no_writes(query->state, &system_watch(watch)->requirement, out);
     else
-        add_unserved(query->state, &system_watch(watch)->demand, out);
+        add_unserved(query->state, &system_watch(watch)->requirement, out);
 }
 
-static enum condition_outlook writes_outlook(const struct condition_query *query,
-                                             const struct condition_watch *watch) {
-    const struct write_demand *demand = &system_watch(watch)->demand;
+static enum condition_forecast writes_forecast(const struct condition_query *query,
+                                               const struct condition_watch *watch) {
+    const struct write_requirement *requirement = &system_watch(watch)->requirement;
     const struct state *state = query->state;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (set_has(demand->who, node) && !demand->is_met[node] &&
+        if (set_has(requirement->nodes, node) && !requirement->is_met[node] &&
             (health_client_is_starved(state, node) || set_has(health_exited(state), node)))
-            return OUTLOOK_FAILING;
+            return FORECAST_FAILING;
     }
 
-    return OUTLOOK_OPEN;
+    return FORECAST_UNDECIDED;
 }
 
-const struct condition_judge writes_judge = {
-    .look = look_for_writes,
-    .outlook = writes_outlook,
+const struct condition_evaluator writes_evaluator = {
+    .poll = poll_writes,
+    .forecast = writes_forecast,
     .explain = explain_writes,
 };
 
@@ -213,7 +222,7 @@ static bool prepare_read(const struct condition_query *query, struct condition_w
 
 /* Have the clients read their writes back since this condition was first checked? */
 static bool is_read_back(const struct condition_query *query, const struct condition_watch *watch) {
-    return system_state(query->state)->writes.checked_us >= watch->begun_us;
+    return system_state(query->state)->writes.checked_us >= watch->started_us;
 }
 
 static void explain_read(const struct condition_query *query, const struct condition_watch *watch,
@@ -226,17 +235,17 @@ static bool nothing_is_lost(const struct condition_query *query, struct conditio
     return is_read_back(query, watch) && system_state(query->state)->writes.lost == 0;
 }
 
-static enum condition_outlook lost_writes_outlook(const struct condition_query *query,
-                                                  const struct condition_watch *watch) {
+static enum condition_forecast lost_writes_forecast(const struct condition_query *query,
+                                                    const struct condition_watch *watch) {
     if (system_state(query->state)->writes.lost == 0)
-        return OUTLOOK_OPEN;
-    return is_read_back(query, watch) ? OUTLOOK_LOST : OUTLOOK_FAILING;
+        return FORECAST_UNDECIDED;
+    return is_read_back(query, watch) ? FORECAST_FAILED : FORECAST_FAILING;
 }
 
-const struct condition_judge lost_writes_judge = {
+const struct condition_evaluator lost_writes_evaluator = {
     .prepare = prepare_read,
     .holds = nothing_is_lost,
-    .outlook = lost_writes_outlook,
+    .forecast = lost_writes_forecast,
     .explain = explain_read,
 };
 
@@ -247,11 +256,11 @@ static bool reads_are_fresh(const struct condition_query *query, struct conditio
            stale->count == system_watch(watch)->stale_reads;
 }
 
-static enum condition_outlook stale_reads_outlook(const struct condition_query *query,
-                                                  const struct condition_watch *watch) {
+static enum condition_forecast stale_reads_forecast(const struct condition_query *query,
+                                                    const struct condition_watch *watch) {
     if (system_state(query->state)->stale.count <= system_watch(watch)->stale_reads)
-        return OUTLOOK_OPEN;
-    return is_read_back(query, watch) ? OUTLOOK_LOST : OUTLOOK_FAILING;
+        return FORECAST_UNDECIDED;
+    return is_read_back(query, watch) ? FORECAST_FAILED : FORECAST_FAILING;
 }
 
 static void explain_stale_reads(const struct condition_query *query,
@@ -267,28 +276,28 @@ static void explain_stale_reads(const struct condition_query *query,
     }
 }
 
-static void forget_stale_reads(const struct condition_query *query, struct condition_watch *watch) {
+static void reset_stale_reads(const struct condition_query *query, struct condition_watch *watch) {
     system_watch(watch)->stale_reads = system_state(query->state)->stale.count;
 }
 
-const struct condition_judge stale_reads_judge = {
+const struct condition_evaluator stale_reads_evaluator = {
     .prepare = prepare_read,
     .holds = reads_are_fresh,
-    .outlook = stale_reads_outlook,
+    .forecast = stale_reads_forecast,
     .explain = explain_stale_reads,
-    .decided = forget_stale_reads,
+    .on_decided = reset_stale_reads,
 };
 
 /* ---- outages and split brains ---- */
 
 static bool clients_have_caught_up(const struct condition_query *query,
-                                   const struct condition_watch *watch, int64_t *again_us) {
+                                   const struct condition_watch *watch, int64_t *next_check_us) {
     if (!system_state(query->state)->has_clients)
         return true;
 
     /* A shorter time than WRITES_GAP_US between two writes is no outage, so look again then. */
     if (query->condition->kind == CONDITION_OUTAGE)
-        *again_us = query->now_us + WRITES_GAP_US;
+        *next_check_us = query->now_us + WRITES_GAP_US;
     return is_read_back(query, watch);
 }
 
@@ -300,20 +309,20 @@ static const struct condition_meter clients_meter = {
 };
 
 static bool work_has_caught_up(const struct condition_query *query,
-                               const struct condition_watch *watch, int64_t *again_us) {
+                               const struct condition_watch *watch, int64_t *next_check_us) {
     const int64_t now_us = query->now_us;
-    if (query->condition->kind == CONDITION_UNSPLIT) {
-        *again_us = watch->begun_us + WORK_LAG_US;
-        return now_us >= *again_us;
+    if (query->condition->kind == CONDITION_NO_SPLIT_BRAIN) {
+        *next_check_us = watch->started_us + WORK_LAG_US;
+        return now_us >= *next_check_us;
     }
 
     /* Only its next work shows that a service has not just stopped working. */
     const struct availability current = state_availability(query->state, now_us);
-    const int64_t worked_us = work_cost(&system_state(query->state)->work, now_us).worked_us;
-    if (set_is_empty(current.able) || worked_us >= time_min(watch->begun_us, now_us))
+    const int64_t worked_us = work_metrics(&system_state(query->state)->work, now_us).worked_us;
+    if (set_is_empty(current.serving) || worked_us >= time_min(watch->started_us, now_us))
         return true;
 
-    *again_us = current.until_us;
+    *next_check_us = current.until_us;
     return false;
 }
 
@@ -323,5 +332,5 @@ static const struct condition_meter work_meter = {
 };
 
 const struct condition_meter *workload_meter(const struct state *state) {
-    return state_goes_by_work(state) ? &work_meter : &clients_meter;
+    return state_is_measured_by_work(state) ? &work_meter : &clients_meter;
 }

@@ -4,9 +4,9 @@
 #include "core/scenario/subject_scenario.h"
 #include "core/trace/state.h"
 
-extern const struct condition_judge writes_judge;      /* `writes` and `no writes` */
-extern const struct condition_judge lost_writes_judge; /* `nothing lost` */
-extern const struct condition_judge stale_reads_judge; /* `no stale reads` */
+extern const struct condition_evaluator writes_evaluator;      /* `writes` and `no writes` */
+extern const struct condition_evaluator lost_writes_evaluator; /* `nothing lost` */
+extern const struct condition_evaluator stale_reads_evaluator; /* `no stale reads` */
 
 /* See struct subject_scenario. */
 const struct condition_meter *workload_meter(const struct state *state);

@@ -34,13 +34,14 @@
 #include "systems/subject/trace/configuration.h"
 #include "systems/system.h"
 
-#define ANSWER_NS (60 * NS_PER_S) /* the timeout of a verb that runs outside the sandboxes */
-#define PYTHON_FOLDER "python"    /* in package_folder() */
-enum { SCRIPT_HEAD_BYTES = 2048, IMPORTS_BYTES = 16384, ANSWER_BYTES_MAX = 4 << 20 };
+#define VERB_TIMEOUT_NS (60 * NS_PER_S) /* the timeout of a verb that runs outside the sandboxes   \
+                                         */
+#define PYTHON_FOLDER "python"          /* in package_folder() */
+enum { SCRIPT_METADATA_BYTES = 2048, IMPORTS_BYTES = 16384, VERB_OUTPUT_BYTES_MAX = 4 << 20 };
 
 /* ---- the file --------------------------------------------------------------------------- */
 
-bool system_file_next_value(const char **at, const char *key, struct text *out) {
+bool adapter_file_next_value(const char **at, const char *key, struct text *out) {
     const char *begin = text_temp("\n# %s: ", key), *line = strstr(*at, begin);
     if (line == NULL)
         return false;
@@ -51,15 +52,15 @@ bool system_file_next_value(const char **at, const char *key, struct text *out) 
     return true;
 }
 
-struct head_value system_file_value(const struct system_file *file, const char *key) {
-    struct head_value value;
-    struct text text = text_in(value.data, sizeof value.data);
-    const char *at = file->head;
-    (void)system_file_next_value(&at, key, &text);
+struct metadata_value adapter_file_value(const struct adapter_file *file, const char *key) {
+    struct metadata_value value;
+    struct text text = text_init(value.data, sizeof value.data);
+    const char *at = file->metadata;
+    (void)adapter_file_next_value(&at, key, &text);
     return value;
 }
 
-void system_file_warn_of_keys(const struct system_file *file) {
+void adapter_file_warn_misspelled_keys(const struct adapter_file *file) {
     /* This cannot be an error, because it may be just a comment. */
     static const char *const keys[] = {
         "install",        "nodes",           "minimum-nodes",    "voters",
@@ -77,32 +78,34 @@ void system_file_warn_of_keys(const struct system_file *file) {
         return;
 
     has_warned = true;
-    for (const char *at = strstr(file->head, "\n# "); at != NULL; at = strstr(at + 1, "\n# ")) {
+    for (const char *at = strstr(file->metadata, "\n# "); at != NULL; at = strstr(at + 1, "\n# ")) {
         const char *word = at + strlen("\n# ");
         const size_t length = strcspn(word, ": \n");
         struct text typed = text_local(40);
         text_add_n(&typed, word, length);
 
-        const char *meant = text_nearest(typed.data, keys, COUNT_OF(keys));
-        if (word[length] == ':' && meant != NULL &&
-            system_file_value(file, meant).data[0] == '\0' && !text_equal(typed.data, meant))
+        const char *suggestion = text_closest_match(typed.data, keys, COUNT_OF(keys));
+        if (word[length] == ':' && suggestion != NULL &&
+            adapter_file_value(file, suggestion).data[0] == '\0' &&
+            !text_equal(typed.data, suggestion))
             print(stderr, "ringleader: warning: `# %s:` is only a comment; did you mean `# %s:`?\n",
-                  typed.data, meant);
+                  typed.data, suggestion);
     }
 
-    const struct head_value user = system_file_value(file, "user");
-    if (user.data[0] != '\0' && !text_starts(user.data, "root"))
+    const struct metadata_value user = adapter_file_value(file, "user");
+    if (user.data[0] != '\0' && !text_starts_with(user.data, "root"))
         print(stderr,
               "ringleader: warning: `# user: %s` is only a comment; the one choice is `root`\n",
               user.data);
 }
 
-void system_file_take(const struct builtin *builtin, const char *command, struct system_file *out) {
-    *out = (struct system_file){ .head = "",
-                                 .is_class = true,
-                                 .builtin = builtin,
-                                 .command = command,
-                                 .options = command + strcspn(command, " ") };
+void adapter_file_from_builtin(const struct builtin *builtin, const char *command,
+                               struct adapter_file *out) {
+    *out = (struct adapter_file){ .metadata = "",
+                                  .is_class = true,
+                                  .builtin = builtin,
+                                  .command = command,
+                                  .options = command + strcspn(command, " ") };
 }
 
 /* Reads the beginning of a regular file into out[0, bytes), after a newline, so that each line
@@ -119,11 +122,11 @@ static void read_beginning(const char *path, char *out, size_t bytes) {
 }
 
 /* Is file->path the file of a system?  Sets file->is_class. */
-static bool recognise(struct system_file *file) {
+static bool is_adapter(struct adapter_file *file) {
     char text[IMPORTS_BYTES];
     read_beginning(file->path, text, sizeof text);
     const char *title = strstr(text, "\n# system: ");
-    if (title != NULL && title - text < SCRIPT_HEAD_BYTES)
+    if (title != NULL && title - text < SCRIPT_METADATA_BYTES)
         return true;
 
     file->is_class = strstr(text, "\nfrom ringleader.") != NULL ||
@@ -131,16 +134,16 @@ static bool recognise(struct system_file *file) {
     return file->is_class;
 }
 
-bool system_file_find(const char *command, struct system_file *out) {
-    *out = (struct system_file){ .head = "", .command = command, .options = command };
+bool adapter_file_find(const char *command, struct adapter_file *out) {
+    *out = (struct adapter_file){ .metadata = "", .command = command, .options = command };
     if (system_find(command) != NULL) {
-        system_file_take(system_find(command), command, out);
+        adapter_file_from_builtin(system_find(command), command, out);
         return true;
     }
 
     /* A built-in program takes precedence over a file of the same name. */
-    for (int word = 0; word < 2 && gallery_find(command) == NULL; word++) {
-        struct text path = text_in(out->path, sizeof out->path);
+    for (int word = 0; word < 2 && example_program_find(command) == NULL; word++) {
+        struct text path = text_init(out->path, sizeof out->path);
 
         /* Take the next word as a path, without its single quotes; out->options moves past it. */
         out->options += strspn(out->options, " ");
@@ -152,7 +155,7 @@ bool system_file_find(const char *command, struct system_file *out) {
                 text_add_char(&path, *out->options);
         }
 
-        if (recognise(out))
+        if (is_adapter(out))
             return true;
     }
 
@@ -160,8 +163,8 @@ bool system_file_find(const char *command, struct system_file *out) {
     return false;
 }
 
-void system_file_add_path(const struct system_file *file, struct text *out) {
-    const struct head_value install = system_file_value(file, "install");
+void adapter_file_add_path(const struct adapter_file *file, struct text *out) {
+    const struct metadata_value install = adapter_file_value(file, "install");
     const char *folder = strstr(install.data, " -p "), *home = getenv("HOME"),
                *path = getenv("PATH");
     if (folder != NULL)
@@ -203,28 +206,28 @@ static enum err unpack_package(struct err_info *info) {
 }
 
 /* Adds the words before the verb. */
-static void add_program(const struct system_file *file, struct text *out) {
-    const struct head_value interpreter = system_file_value(file, "interpreter");
+static void add_program(const struct adapter_file *file, struct text *out) {
+    const struct metadata_value interpreter = adapter_file_value(file, "interpreter");
     const bool has_interpreter = file->is_class && interpreter.data[0] != '\0';
     if (file->builtin == NULL && !has_interpreter) {
         text_add_n(out, file->command, (size_t)(file->options - file->command));
         return;
     }
 
-    text_add_argument(out, has_interpreter ? interpreter.data : "python3");
+    text_add_posix_quoted(out, has_interpreter ? interpreter.data : "python3");
     text_add_char(out, ' ');
-    text_add_argument(out, file->builtin != NULL ? package_folder() : file->path);
+    text_add_posix_quoted(out, file->builtin != NULL ? package_folder() : file->path);
     if (file->builtin != NULL)
         text_addf(out, "/" PYTHON_FOLDER "/run.py %s", file->builtin->name);
 }
 
-enum err system_file_call(const struct system_file *file, const char *verb,
-                          char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
-    struct text text = text_in(out, PROGRAM_COMMAND_BYTES);
+enum err adapter_file_format_command(const struct adapter_file *file, const char *verb,
+                                     char out[PROGRAM_COMMAND_BYTES], struct err_info *info) {
+    struct text text = text_init(out, PROGRAM_COMMAND_BYTES);
     const enum err err = file->is_class ? unpack_package(info) : ERR_NONE;
     if (file->is_class) {
         text_add(&text, "PYTHONPATH=");
-        text_add_argument(&text, package_folder());
+        text_add_posix_quoted(&text, package_folder());
         text_add(&text, "/" PYTHON_FOLDER "${PYTHONPATH:+:$PYTHONPATH} ");
     }
 
@@ -236,49 +239,50 @@ enum err system_file_call(const struct system_file *file, const char *verb,
      */
     if (file->is_class || !text_equal(verb, "version"))
         scoped_options_add_common(file->options, &text);
-    if (err == ERR_NONE && text.cut)
+    if (err == ERR_NONE && text.truncated)
         return err_describe(info, ERR_USAGE, "the command is too long, with $TMPDIR in it");
     return err;
 }
 
 /* What a verb has printed outside the sandboxes. */
-struct verb_answer {
+struct verb_result {
     const char *lines; /* each after a newline; never freed; NULL: it has failed */
     int status;        /* as a shell reports it; 0 if it has not ended */
     char reason[sizeof(struct err_info)]; /* of a failure */
 };
 
 /* Reads the output of a process until it ends.  Returns false if that takes too long. */
-static bool read_answer(struct process *process, struct buffer *out) {
-    const int64_t until_ns = sys_real_ns() + ANSWER_NS;
-    enum process_read got = PROCESS_NOTHING;
-    while (got != PROCESS_ENDED && sys_real_ns() < until_ns &&
-           buffer_bytes(out) < ANSWER_BYTES_MAX) {
+static bool read_output(struct process *process, struct buffer *out) {
+    const int64_t until_ns = sys_real_ns() + VERB_TIMEOUT_NS;
+    enum process_read_result status = PROCESS_NO_DATA;
+    while (status != PROCESS_EXITED && sys_real_ns() < until_ns &&
+           buffer_bytes(out) < VERB_OUTPUT_BYTES_MAX) {
         const char *line;
         size_t length;
-        got = process_read_line(process, &line, &length);
-        if (got == PROCESS_LINE)
+        status = process_read_line(process, &line, &length);
+        if (status == PROCESS_LINE)
             process->no_memory |= !buffer_add(out, "\n", 1) || !buffer_add(out, line, length);
-        if (got == PROCESS_NOTHING)
+        if (status == PROCESS_NO_DATA)
             (void)sys_poll(NULL, 0, 5 * NS_PER_MS);
     }
 
     process->no_memory |= !buffer_add(out, "\n", sizeof "\n");
-    return got == PROCESS_ENDED;
+    return status == PROCESS_EXITED;
 }
 
 /* Waits for a verb that has been started.  If it succeeds, its lines are cached under `key`. */
-static enum err await_answer(struct process *process, const char *key, struct verb_answer *out,
-                             struct err_info *info) {
-    struct text reason = text_in(out->reason, sizeof out->reason);
+static enum err await_verb(struct process *process, const char *key, struct verb_result *out,
+                           struct err_info *info) {
+    struct text reason = text_init(out->reason, sizeof out->reason);
     struct buffer output = { 0 };
-    const bool has_ended = read_answer(process, &output);
+    const bool has_ended = read_output(process, &output);
     out->status = process_shell_status(process->status);
 
     if (!has_ended) {
-        text_addf(&reason, "it has not ended within %s", short_seconds(ANSWER_NS / 1000).data);
+        text_addf(&reason, "it has not ended within %s",
+                  short_seconds(VERB_TIMEOUT_NS / 1000).data);
     } else if (out->status != 0) {
-        process_last_words(process, &reason);
+        process_stderr_tail(process, &reason);
     } else if (!process->no_memory) {
         out->lines = text_cache_add(key, output.data);
         process->no_memory = out->lines == NULL;
@@ -289,31 +293,31 @@ static enum err await_answer(struct process *process, const char *key, struct ve
 }
 
 /* Adds a shell command that sets the variables of a verb outside the sandboxes, but for PATH. */
-static void add_exports(const struct system_file *file, struct text *out) {
+static void add_exports(const struct adapter_file *file, struct text *out) {
     const bool has_files = file->config_files[0] != '\0';
     const char *names = has_files && file->first_node == 0 ? file->programs->names : "";
     const uint8_t end = (uint8_t)time_min(
-        time_max(file->first_node + SYSTEM_NODES, node_names_listed(names)), NODES_MAX);
+        time_max(file->first_node + SYSTEM_NODES, node_names_list_length(names)), NODES_MAX);
 
     /* Python cannot write its __pycache__ from a sandbox, so it must do that now. */
     text_addf(out, "export PYTHONDONTWRITEBYTECODE= TIMEOUTS=%s FIRST_NODE=%s NODES='",
               file->has_short_timeouts ? "short" : "default", node_name(file->first_node));
     node_names_add(names, set_minus(set_all(end), set_all(file->first_node)), " ", out);
     text_add(out, "' CONFIG_FILES=");
-    text_add_argument(out, file->config_files);
+    text_add_posix_quoted(out, file->config_files);
     text_add(out, " CONFIG_ARGUMENTS=");
-    text_add_argument(out, has_files ? programs_setup(file->programs)->config_paths : "");
+    text_add_posix_quoted(out, has_files ? programs_setup(file->programs)->config_paths : "");
     text_add(out, "; ");
 }
 
 /* Runs a verb outside the sandboxes, unless the same call has succeeded before.  `more_options`
  * follow those for all nodes.  A verb that fails is no error here. */
-static enum err ask(const struct system_file *file, const char *verb, const char *more_options,
-                    struct verb_answer *out, struct err_info *info) {
+static enum err run_verb(const struct adapter_file *file, const char *verb,
+                         const char *more_options, struct verb_result *out, struct err_info *info) {
     char call[PROGRAM_COMMAND_BYTES];
     enum err err = programs_open(info);
     if (err == ERR_NONE)
-        err = system_file_call(file, verb, call, info);
+        err = adapter_file_format_command(file, verb, call, info);
     if (err != ERR_NONE)
         return err;
 
@@ -321,55 +325,55 @@ static enum err ask(const struct system_file *file, const char *verb, const char
     add_exports(file, &command);
     text_add(&command, call);
     text_add(&command, more_options);
-    if (command.cut)
+    if (command.truncated)
         return err_describe(info, ERR_USAGE, "--config: there are too many files");
 
-    *out = (struct verb_answer){ .lines = text_cache_find(command.data) };
+    *out = (struct verb_result){ .lines = text_cache_find(command.data) };
     if (out->lines != NULL)
         return ERR_NONE;
 
     char variables[SYSTEM_PATH_BYTES + 1] = "";
-    struct text path = text_in(variables, SYSTEM_PATH_BYTES);
+    struct text path = text_init(variables, SYSTEM_PATH_BYTES);
     text_add(&path, "PATH=");
-    system_file_add_path(file, &path);
+    adapter_file_add_path(file, &path);
 
     struct process process = { .in = -1, .out = -1, .variables = variables };
     struct wait_handle waiting =
-        waiting_begin(text_temp("the system's file to answer `%s`", verb), ANSWER_NS / 1000);
+        waiting_begin(text_temp("the system's file to answer `%s`", verb), VERB_TIMEOUT_NS / 1000);
     err = process_start(&process, &programs_launcher, command.data, info);
     if (err == ERR_NONE)
-        err = await_answer(&process, command.data, out, info);
+        err = await_verb(&process, command.data, out, info);
     waiting_end(&waiting);
     process_close(&process);
     return err;
 }
 
 /* Sets *lines to the answer of a class to a verb that needs nothing installed but Python. */
-static enum err ask_class(const struct system_file *file, const char *verb, const char **lines,
-                          struct err_info *info) {
+static enum err run_class_verb(const struct adapter_file *file, const char *verb,
+                               const char **lines, struct err_info *info) {
     const char *name = file->builtin != NULL ? file->builtin->name : file->path;
     if (file->builtin != NULL && !programs_on_path("python3"))
         return err_describe(info, ERR_USAGE, "`%s` needs python3, which is not installed", name);
 
-    struct verb_answer answer;
-    const enum err err = ask(file, verb, "", &answer, info);
+    struct verb_result result;
+    const enum err err = run_verb(file, verb, "", &result, info);
     if (err != ERR_NONE)
         return err;
-    if (answer.status == EXIT_USAGE)
-        return err_describe(info, ERR_USAGE, "%s: %s", name, answer.reason);
-    if (answer.lines == NULL)
+    if (result.status == EXIT_USAGE)
+        return err_describe(info, ERR_USAGE, "%s: %s", name, result.reason);
+    if (result.lines == NULL)
         return err_describe(info, ERR_USAGE, "%s fails on the verb `%s`: %s", name, verb,
-                            answer.reason);
+                            result.reason);
 
-    *lines = answer.lines;
+    *lines = result.lines;
     return ERR_NONE;
 }
 
-enum err system_file_text(const struct builtin *builtin, const char *verb, const char **out,
-                          struct err_info *info) {
-    struct system_file file;
-    system_file_take(builtin, builtin->name, &file);
-    const enum err err = ask_class(&file, verb, out, info);
+enum err adapter_file_verb_output(const struct builtin *builtin, const char *verb, const char **out,
+                                  struct err_info *info) {
+    struct adapter_file file;
+    adapter_file_from_builtin(builtin, builtin->name, &file);
+    const enum err err = run_class_verb(&file, verb, out, info);
     if (err == ERR_NONE)
         *out += strlen("\n");
     return err;
@@ -377,9 +381,9 @@ enum err system_file_text(const struct builtin *builtin, const char *verb, const
 
 /* ---- its head --------------------------------------------------------------------------- */
 
-static enum err load_class(struct system_file *file, struct err_info *info) {
-    const enum err err = ask_class(file, "describe", &file->head, info);
-    if (err == ERR_NONE && system_file_value(file, "system").data[0] == '\0')
+static enum err load_class(struct adapter_file *file, struct err_info *info) {
+    const enum err err = run_class_verb(file, "describe", &file->metadata, info);
+    if (err == ERR_NONE && adapter_file_value(file, "system").data[0] == '\0')
         return err_describe(info, ERR_USAGE,
                             "%s describes no system: its class needs a `title`, and the file must "
                             "end with a call such as Mine.main()",
@@ -387,35 +391,35 @@ static enum err load_class(struct system_file *file, struct err_info *info) {
     return err;
 }
 
-static enum err load_script(struct system_file *file, struct err_info *info) {
-    char text[SCRIPT_HEAD_BYTES];
+static enum err load_script(struct adapter_file *file, struct err_info *info) {
+    char text[SCRIPT_METADATA_BYTES];
     read_beginning(file->path, text, sizeof text);
-    const char *head = text_cache_add(text, text);
-    if (head == NULL)
+    const char *metadata = text_cache_add(text, text);
+    if (metadata == NULL)
         return err_describe(info, ERR_NO_MEMORY, "out of memory");
 
-    file->head = head;
+    file->metadata = metadata;
     return ERR_NONE;
 }
 
-static enum err learn_secrets(const struct system_file *file, struct err_info *info) {
-    for (const char *at = file->head;;) {
+static enum err register_secrets(const struct adapter_file *file, struct err_info *info) {
+    for (const char *at = file->metadata;;) {
         struct text secret = text_local(REDACT_LIST_BYTES);
-        if (!system_file_next_value(&at, "secret", &secret))
+        if (!adapter_file_next_value(&at, "secret", &secret))
             return ERR_NONE;
-        if (!redact_learn(secret.data))
+        if (!redact_register(secret.data))
             return err_describe(info, ERR_USAGE,
                                 "--config: the passwords and keys are too many to be hidden");
     }
 }
 
-enum err system_file_load(struct system_file *file, const struct programs *programs,
-                          uint8_t first_node, struct err_info *info) {
+enum err adapter_file_load(struct adapter_file *file, const struct programs *programs,
+                           uint8_t first_node, struct err_info *info) {
     const struct system_setup *setup = programs_setup(programs);
     file->programs = programs;
     file->first_node = first_node;
 
-    struct text copies = text_in(file->config_files, sizeof file->config_files);
+    struct text copies = text_init(file->config_files, sizeof file->config_files);
     file->has_short_timeouts = text_equal(setup->timeouts, "short");
 
     enum err err = programs_open(info);
@@ -426,93 +430,94 @@ enum err system_file_load(struct system_file *file, const struct programs *progr
     else if (err == ERR_NONE && file->path[0] != '\0')
         err = load_script(file, info);
     if (err == ERR_NONE)
-        err = learn_secrets(file, info);
-    if (err != ERR_NONE || copies.length == 0 || system_file_value(file, "config").data[0] != '\0')
+        err = register_secrets(file, info);
+    if (err != ERR_NONE || copies.length == 0 || adapter_file_value(file, "config").data[0] != '\0')
         return err;
 
-    if (file->head[0] == '\0')
+    if (file->metadata[0] == '\0')
         return err_describe(info, ERR_USAGE,
                             "--config needs a system or a store that ringleader configures "
                             "(ringleader list systems)");
     return err_describe(info, ERR_USAGE, "--config: %s takes no configuration file",
-                        system_file_value(file, "system").data);
+                        adapter_file_value(file, "system").data);
 }
 
 /* ---- is it installed? ------------------------------------------------------------------- */
 
 /* Is this last line of stderr an exception that no missing package explains?  A Python that is too
  * old for the file causes these, too. */
-static bool is_python_mistake(const char *line) {
+static bool is_python_bug(const char *line) {
     static const char *const names[] = { "SyntaxError:", "IndentationError:", "NameError:",
                                          "AttributeError:", "TypeError:" };
     for (size_t i = 0; i < COUNT_OF(names); i++) {
-        if (text_starts(line, names[i]))
+        if (text_starts_with(line, names[i]))
             return true;
     }
 
     return false;
 }
 
-static void take_remedies(const struct system_file *file, struct system_setup *setup) {
-    static const char *const keys[REMEDY_COUNT] = {
-        [REMEDY_LOST_WRITES] = "remedy lost-writes",
-        [REMEDY_LOST_ON_RESTART] = "remedy lost-on-restart",
-        [REMEDY_SPLIT_BRAIN] = "remedy split-brain",
-        [REMEDY_DOWNTIME] = "remedy downtime",
-        [REMEDY_APP_BLOCKED] = "remedy app-blocked",
-        [REMEDY_APP_OLD_PRIMARY] = "remedy app-old-primary",
-        [REMEDY_APP_SILENT_NODE] = "remedy app-silent-node",
-        [REMEDY_APP_ONE_ADDRESS] = "remedy app-one-address",
-        [REMEDY_PROXY_SESSIONS] = "remedy proxy-sessions",
+static void read_advice(const struct adapter_file *file, struct system_setup *setup) {
+    static const char *const keys[ADVICE_TOPIC_COUNT] = {
+        [ADVICE_LOST_WRITES] = "remedy lost-writes",
+        [ADVICE_LOST_ON_RESTART] = "remedy lost-on-restart",
+        [ADVICE_SPLIT_BRAIN] = "remedy split-brain",
+        [ADVICE_DOWNTIME] = "remedy downtime",
+        [ADVICE_APP_BLOCKED] = "remedy app-blocked",
+        [ADVICE_APP_OLD_PRIMARY] = "remedy app-old-primary",
+        [ADVICE_APP_SILENT_NODE] = "remedy app-silent-node",
+        [ADVICE_APP_ONE_ADDRESS] = "remedy app-one-address",
+        [ADVICE_PROXY_SESSIONS] = "remedy proxy-sessions",
     };
 
-    for (enum remedy_case i = 0; i < REMEDY_COUNT; i++)
-        text_copy(setup->remedy[i], sizeof setup->remedy[i], system_file_value(file, keys[i]).data);
+    for (enum advice_topic i = 0; i < ADVICE_TOPIC_COUNT; i++)
+        text_copy(setup->advice[i], sizeof setup->advice[i],
+                  adapter_file_value(file, keys[i]).data);
 }
 
-static void take_configuration(const struct system_file *file, struct system_setup *setup) {
+static void read_configuration(const struct adapter_file *file, struct system_setup *setup) {
     static const char *const keys[CHANGE_KINDS] = { "replaced", "left-out" };
-    setup->tells_settings = text_equal(system_file_value(file, "settings").data, "yes");
+    setup->reports_settings = text_equal(adapter_file_value(file, "settings").data, "yes");
     setup->changes = (struct config_changes){ .unlisted = 0 };
 
     for (enum change_kind kind = 0; kind < CHANGE_KINDS; kind++) {
-        struct text change = text_local(3 * CHANGE_WORD_BYTES);
-        for (const char *at = file->head; system_file_next_value(&at, keys[kind], &change);) {
+        struct text change = text_local(3 * CHANGE_FIELD_BYTES);
+        for (const char *at = file->metadata; adapter_file_next_value(&at, keys[kind], &change);) {
             config_changes_add(&setup->changes, kind, change.data);
-            change = text_in(change.data, change.bytes);
+            change = text_init(change.data, change.capacity);
         }
     }
 }
 
 /* Sets *lines to the output of `version`, without the newline that it begins with. */
-static enum err ask_version(const struct system_file *file, const char *more_options,
-                            const char **lines, struct err_info *info) {
-    struct verb_answer answer;
-    const enum err err = ask(file, "version", more_options, &answer, info);
+static enum err run_version_verb(const struct adapter_file *file, const char *more_options,
+                                 const char **lines, struct err_info *info) {
+    struct verb_result result;
+    const enum err err = run_verb(file, "version", more_options, &result, info);
     if (err != ERR_NONE)
         return err;
 
-    *lines = answer.lines != NULL ? answer.lines + strspn(answer.lines, "\n") : "";
+    *lines = result.lines != NULL ? result.lines + strspn(result.lines, "\n") : "";
     if (**lines != '\0')
         return ERR_NONE;
 
-    const struct head_value title = system_file_value(file, "system"),
-                            install = system_file_value(file, "install");
-    if (file->is_class && answer.status == EXIT_USAGE)
-        return err_describe(info, ERR_USAGE, "%s: %s", title.data, answer.reason);
-    if (file->builtin != NULL && answer.status != 0 && !is_python_mistake(answer.reason))
+    const struct metadata_value title = adapter_file_value(file, "system"),
+                                install = adapter_file_value(file, "install");
+    if (file->is_class && result.status == EXIT_USAGE)
+        return err_describe(info, ERR_USAGE, "%s: %s", title.data, result.reason);
+    if (file->builtin != NULL && result.status != 0 && !is_python_bug(result.reason))
         return err_describe(
             info, ERR_USAGE, "%s is not installed%s: %s", title.data,
-            strstr(file->options, "programs=") != NULL ? text_temp(" (%.150s)", answer.reason) : "",
+            strstr(file->options, "programs=") != NULL ? text_temp(" (%.150s)", result.reason) : "",
             install.data);
 
     return err_describe(info, ERR_USAGE, "%s reports no `version` (%.150s)%s%s", title.data,
-                        answer.reason[0] != '\0' ? answer.reason : "it prints nothing",
+                        result.reason[0] != '\0' ? result.reason : "it prints nothing",
                         install.data[0] != '\0' ? "; to install it: " : "", install.data);
 }
 
 /* Adds a node's version to `system`, unless that has it.  A second line is that of `upgrade-to`. */
-static void take_version(const char *lines, struct system_setup *setup) {
+static void add_version(const char *lines, struct system_setup *setup) {
     const size_t length = strcspn(lines, "\n"), known = strlen(setup->system);
     const char *version = text_temp("%.*s", (int)length, lines);
     if (strstr(text_temp("%s and ", setup->system), text_temp("%s and ", version)) == NULL)
@@ -525,47 +530,50 @@ static void take_version(const char *lines, struct system_setup *setup) {
                     (int)strcspn(second, "\n"), second);
 }
 
-enum err system_file_version(const struct system_file *file, struct node_set nodes,
-                             struct programs *programs, struct err_info *info) {
+enum err adapter_file_query_version(const struct adapter_file *file, struct node_set nodes,
+                                    struct programs *programs, struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
     setup->system[0] = setup->upgrade_version[0] = '\0';
 
     while (!set_is_empty(nodes)) {
-        struct text own = text_local(PROGRAM_BYTES);
-        scoped_options_add_of_node(file->options, set_pop(&nodes), &own);
-        if (strstr(own.data, "upgrade-to=") != NULL)
+        struct text node_options = text_local(PROGRAM_BYTES);
+        scoped_options_add_for_node(file->options, set_pop(&nodes), &node_options);
+        if (strstr(node_options.data, "upgrade-to=") != NULL)
             return err_describe(info, ERR_USAGE, "the option upgrade-to is for all nodes");
 
         /* Nodes that run the same programs share one cached call. */
-        const bool has_own_programs = file->is_class && strstr(own.data, "programs=") != NULL;
+        const bool has_own_programs =
+            file->is_class && strstr(node_options.data, "programs=") != NULL;
         const char *lines;
-        const enum err err = ask_version(file, has_own_programs ? own.data : "", &lines, info);
+        const enum err err =
+            run_version_verb(file, has_own_programs ? node_options.data : "", &lines, info);
         if (err != ERR_NONE)
             return err;
-        take_version(lines, setup);
+        add_version(lines, setup);
     }
 
-    text_copy(setup->title, sizeof setup->title, system_file_value(file, "system").data);
-    take_configuration(file, setup);
+    text_copy(setup->title, sizeof setup->title, adapter_file_value(file, "system").data);
+    read_configuration(file, setup);
     if (!programs_are_service(programs))
-        take_remedies(file, setup);
+        read_advice(file, setup);
     return ERR_NONE;
 }
 
-void system_file_describe(struct system_file *file, struct text *version, struct text *install) {
+void adapter_file_describe(struct adapter_file *file, struct text *version, struct text *install) {
     struct programs programs = { 0 };
     struct err_info info;
-    const bool is_installed = system_file_load(file, &programs, 0, &info) == ERR_NONE &&
-                              system_file_version(file, set_of(0), &programs, &info) == ERR_NONE;
+    const bool is_installed =
+        adapter_file_load(file, &programs, 0, &info) == ERR_NONE &&
+        adapter_file_query_version(file, set_of(0), &programs, &info) == ERR_NONE;
 
     text_add(version, is_installed ? programs_setup(&programs)->system : "not installed");
-    text_add(install, system_file_value(file, "install").data);
+    text_add(install, adapter_file_value(file, "install").data);
 }
 
-enum err system_file_default(const struct system_file *file, enum setting setting,
-                             bool has_default_timeouts, struct settings *out,
-                             struct err_info *info) {
-    const struct head_value value = system_file_value(file, setting_word(setting));
+enum err adapter_file_apply_default(const struct adapter_file *file, enum setting setting,
+                                    bool has_default_timeouts, struct settings *out,
+                                    struct err_info *info) {
+    const struct metadata_value value = adapter_file_value(file, setting_name(setting));
     const bool is_list = setting == SETTING_VOTERS;
     const char *second = strchr(value.data, ' '),
                *word = has_default_timeouts && second != NULL && !is_list ? second + 1 : value.data;
@@ -576,6 +584,6 @@ enum err system_file_default(const struct system_file *file, enum setting settin
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s",
-                        system_file_value(file, "system").data, setting_word(setting), value.data,
+                        adapter_file_value(file, "system").data, setting_name(setting), value.data,
                         error.message);
 }

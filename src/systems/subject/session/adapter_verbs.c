@@ -16,47 +16,47 @@
 #include "systems/subject/trace/component.h"
 #include "systems/subject/trace/setup.h"
 
-static const char own_verbs[] =
+static const char reserved_verbs[] =
     "describe help new settings version start state write read lookup manager server " VERBS_ONCE
     " " VERB_CHECK_OPTIONS;
 
-static enum err refuse(const struct system_file *file, const char *key, const char *why,
+static enum err reject(const struct adapter_file *file, const char *key, const char *reason,
                        struct err_info *info) {
     return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: %s",
-                        system_file_value(file, "system").data, key,
-                        system_file_value(file, key).data, why);
+                        adapter_file_value(file, "system").data, key,
+                        adapter_file_value(file, key).data, reason);
 }
 
 /* Reads the names on the line of this key into a list of actions, list[0, ACTION_LIST_BYTES). */
-static enum err read_names(const struct system_file *file, const char *key, char *list,
+static enum err read_names(const struct adapter_file *file, const char *key, char *list,
                            struct err_info *info) {
-    const struct head_value value = system_file_value(file, key);
-    struct text out = text_in(list, ACTION_LIST_BYTES);
+    const struct metadata_value value = adapter_file_value(file, key);
+    struct text out = text_init(list, ACTION_LIST_BYTES);
     struct reader in;
     reader_init(&in, value.data, strlen(value.data), NODES_MAX);
 
-    for (int count = 0; reader_more(&in); count++) {
+    for (int count = 0; reader_has_word(&in); count++) {
         char name[ACTION_NAME_BYTES];
         if (!command_read_action(&in, name)) {
             (void)reader_fail(&in);
-            return refuse(file, key, in.error.message, info);
+            return reject(file, key, in.error.message, info);
         }
 
         text_addf(&out, "%s%s", count > 0 ? " " : "", name);
-        if (count == ACTIONS_MAX || out.cut)
-            return refuse(file, key, "there are too many names", info);
+        if (count == ACTIONS_MAX || out.truncated)
+            return reject(file, key, "there are too many names", info);
     }
 
     return ERR_NONE;
 }
 
 /* Reads the steps that run once into list[0, ACTION_LIST_BYTES). */
-static enum err read_steps(const struct system_file *file, char *list, struct err_info *info) {
+static enum err read_steps(const struct adapter_file *file, char *list, struct err_info *info) {
     const enum err err = read_names(file, "once", list, info);
     const struct action_names names = action_names(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(VERBS_ONCE, names.name[i]))
-            return refuse(file, "once",
+            return reject(file, "once",
                           "expected `" VERB_BEFORE_START "`, `" VERB_AFTER_START "` or both", info);
     }
 
@@ -64,34 +64,34 @@ static enum err read_steps(const struct system_file *file, char *list, struct er
 }
 
 /* Reads a line that names some of the file's actions into list[0, ACTION_LIST_BYTES). */
-static enum err read_some_actions(const struct system_file *file, const char *key,
-                                  const char *actions, char *list, struct err_info *info) {
+static enum err read_action_subset(const struct adapter_file *file, const char *key,
+                                   const char *actions, char *list, struct err_info *info) {
     const enum err err = read_names(file, key, list, info);
     const struct action_names names = action_names(list);
     for (int i = 0; err == ERR_NONE && i < names.count; i++) {
         if (!action_is_listed(actions, names.name[i]))
-            return refuse(file, key, text_temp("`# actions:` lacks `%s`", names.name[i]), info);
+            return reject(file, key, text_temp("`# actions:` lacks `%s`", names.name[i]), info);
     }
 
     return err;
 }
 
-static enum err read_targets(const struct system_file *file, struct programs *programs,
+static enum err read_targets(const struct adapter_file *file, struct programs *programs,
                              struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
     enum err err =
-        read_some_actions(file, "optional-target", setup->actions, setup->optional_target, info);
+        read_action_subset(file, "optional-target", setup->actions, setup->optional_target, info);
     if (err == ERR_NONE)
-        err = read_some_actions(file, "required-target", setup->actions, setup->required_target,
-                                info);
+        err = read_action_subset(file, "required-target", setup->actions, setup->required_target,
+                                 info);
     if (err == ERR_NONE && action_is_listed(setup->required_target, VERB_RESIGN))
-        return refuse(file, "required-target",
+        return reject(file, "required-target",
                       "`survey` and the dashboard call `resign` without one", info);
     return err;
 }
 
 static bool is_surveyed(const char *fault) {
-    for (const struct fault_form *form = sandbox_faults; form->name != NULL; form++) {
+    for (const struct fault_template *form = sandbox_faults; form->name != NULL; form++) {
         if (form->survey != NULL && text_equal(form->name, fault))
             return true;
     }
@@ -100,22 +100,22 @@ static bool is_surveyed(const char *fault) {
 }
 
 /* Reads a line of FAULT=ACTION pairs into list[0, ACTION_LIST_BYTES). */
-static enum err read_procedures(const struct system_file *file, const char *key,
+static enum err read_procedures(const struct adapter_file *file, const char *key,
                                 const struct system_setup *setup, char *list,
                                 struct err_info *info) {
-    struct text out = text_in(list, ACTION_LIST_BYTES);
-    text_add(&out, system_file_value(file, key).data);
-    if (out.cut)
-        return refuse(file, key, "the line is too long", info);
+    struct text out = text_init(list, ACTION_LIST_BYTES);
+    text_add(&out, adapter_file_value(file, key).data);
+    if (out.truncated)
+        return reject(file, key, "the line is too long", info);
 
     for (const char *at = list + strspn(list, " "); *at != '\0'; at += strspn(at, " ")) {
         const struct short_text fault = short_format("%.*s", (int)strcspn(at, "= "), at);
         const struct short_text action = action_for_fault(at, fault.data);
         if (!is_surveyed(fault.data))
-            return refuse(file, key, text_temp("`survey` has no fault `%s`", fault.data), info);
+            return reject(file, key, text_temp("`survey` has no fault `%s`", fault.data), info);
         if (!action_is_listed(setup->actions, action.data) ||
             action_is_listed(setup->required_target, action.data))
-            return refuse(
+            return reject(
                 file, key,
                 text_temp("expected %s=ACTION, with an action that needs no target", fault.data),
                 info);
@@ -126,22 +126,23 @@ static enum err read_procedures(const struct system_file *file, const char *key,
 }
 
 /* Reads the text by which a component's processes are known. */
-static enum err read_component(const struct system_file *file, enum component which,
+static enum err read_component(const struct adapter_file *file, enum component component,
                                struct programs *programs, struct err_info *info) {
-    const struct head_value value = system_file_value(file, component_word(which));
+    const struct metadata_value value = adapter_file_value(file, component_name(component));
     const char *text = value.data + strspn(value.data, " \t");
     size_t length = strlen(text);
     while (length > 0 && strchr(" \t", text[length - 1]) != NULL)
         length--;
 
-    struct text out = text_in(programs_setup(programs)->component[which],
-                              sizeof programs_setup(programs)->component[which]);
+    struct text out = text_init(programs_setup(programs)->component[component],
+                                sizeof programs_setup(programs)->component[component]);
     text_add_n(&out, text, length);
-    return out.cut ? refuse(file, component_word(which), "the text is too long", info) : ERR_NONE;
+    return out.truncated ? reject(file, component_name(component), "the text is too long", info)
+                         : ERR_NONE;
 }
 
-enum err system_verbs_read(const struct system_file *file, struct programs *programs,
-                           struct err_info *info) {
+enum err adapter_verbs_read(const struct adapter_file *file, struct programs *programs,
+                            struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
     char once[ACTION_LIST_BYTES];
     enum err err = read_steps(file, once, info);
@@ -158,14 +159,14 @@ enum err system_verbs_read(const struct system_file *file, struct programs *prog
 
     const struct action_names names = action_names(setup->actions);
     for (int i = 0; i < names.count; i++) {
-        if (action_is_listed(own_verbs, names.name[i]))
-            return refuse(file, "actions",
+        if (action_is_listed(reserved_verbs, names.name[i]))
+            return reject(file, "actions",
                           text_temp("ringleader itself calls `%s`; an action needs another name",
                                     names.name[i]),
                           info);
     }
 
-    setup->has_fencing = action_is_listed(system_file_value(file, "fencing").data, "yes");
+    setup->has_fencing = action_is_listed(adapter_file_value(file, "fencing").data, "yes");
 
     err = read_component(file, COMPONENT_MANAGER, programs, info);
     if (err != ERR_NONE)
@@ -174,23 +175,23 @@ enum err system_verbs_read(const struct system_file *file, struct programs *prog
     return read_component(file, COMPONENT_SERVER, programs, info);
 }
 
-bool system_verbs_need_root(const struct system_file *file) {
-    return action_is_listed(system_file_value(file, "user").data, "root");
+bool adapter_verbs_need_root(const struct adapter_file *file) {
+    return action_is_listed(adapter_file_value(file, "user").data, "root");
 }
 
 /* Reads the signal with which the server is shut down. */
-static enum err read_stop_signal(const struct system_file *file, int *number,
+static enum err read_stop_signal(const struct adapter_file *file, int *number,
                                  struct err_info *info) {
-    const struct head_value value = system_file_value(file, "stop-server");
+    const struct metadata_value value = adapter_file_value(file, "stop-server");
     const bool interrupts = action_is_listed(value.data, "SIGINT");
     *number = interrupts ? SIGINT : SIGTERM;
     if (interrupts || value.data[0] == '\0' || action_is_listed(value.data, "SIGTERM"))
         return ERR_NONE;
-    return refuse(file, "stop-server", "expected `SIGTERM` or `SIGINT`", info);
+    return reject(file, "stop-server", "expected `SIGTERM` or `SIGINT`", info);
 }
 
-enum err system_verbs_configure(const struct system_file *file, struct system_config *config,
-                                struct err_info *info) {
+enum err adapter_verbs_configure(const struct adapter_file *file, struct system_config *config,
+                                 struct err_info *info) {
     char once[ACTION_LIST_BYTES];
     enum err err = read_steps(file, once, info);
     if (err == ERR_NONE)
@@ -198,18 +199,19 @@ enum err system_verbs_configure(const struct system_file *file, struct system_co
     if (err != ERR_NONE)
         return err;
 
-    text_copy(config->options, sizeof config->options, file->head[0] != '\0' ? file->options : "");
-    config->is_users_file = file->builtin == NULL;
+    text_copy(config->options, sizeof config->options,
+              file->metadata[0] != '\0' ? file->options : "");
+    config->is_user_adapter = file->builtin == NULL;
     text_copy(config->config_files, sizeof config->config_files, file->config_files);
     config->assigns_config_files = file->is_class;
-    config->needs_root = system_verbs_need_root(file);
+    config->needs_root = adapter_verbs_need_root(file);
     config->has_before_start = action_is_listed(once, VERB_BEFORE_START);
     config->has_after_start = action_is_listed(once, VERB_AFTER_START);
-    if (once[0] == '\0' && system_file_value(file, "actions").data[0] == '\0' &&
-        system_file_value(file, "settings").data[0] == '\0' &&
-        system_file_value(file, "server").data[0] == '\0' &&
-        system_file_value(file, "manager").data[0] == '\0')
+    if (once[0] == '\0' && adapter_file_value(file, "actions").data[0] == '\0' &&
+        adapter_file_value(file, "settings").data[0] == '\0' &&
+        adapter_file_value(file, "server").data[0] == '\0' &&
+        adapter_file_value(file, "manager").data[0] == '\0')
         return ERR_NONE;
 
-    return system_file_call(file, "\"$1\"", config->verb_command, info);
+    return adapter_file_format_command(file, "\"$1\"", config->verb_command, info);
 }

@@ -10,13 +10,13 @@
 #include "systems/system.h"
 
 /* Checks these lines, and sets `actions` and `component` of *programs.  A bad one is ERR_USAGE. */
-enum err system_verbs_read(const struct system_file *file, struct programs *programs,
-                           struct err_info *info);
+enum err adapter_verbs_read(const struct adapter_file *file, struct programs *programs,
+                            struct err_info *info);
 
-/* Sets the members of *config that follow from these lines.  Errors as system_verbs_read() and
- * system_file_call(). */
-enum err system_verbs_configure(const struct system_file *file, struct system_config *config,
-                                struct err_info *info);
+/* Sets the members of *config that follow from these lines.  Errors as adapter_verbs_read() and
+ * adapter_file_format_command(). */
+enum err adapter_verbs_configure(const struct adapter_file *file, struct system_config *config,
+                                 struct err_info *info);
 
 /* Do the file's commands run as user 0? */
-bool system_verbs_need_root(const struct system_file *file);
+bool adapter_verbs_need_root(const struct adapter_file *file);

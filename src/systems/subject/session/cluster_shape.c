@@ -24,19 +24,19 @@
 #include "systems/subject/trace/configuration.h"
 
 /* Reads the line "# kinds:".  Sets supported[] for each kind in it, and the default in *own. */
-static enum err read_kinds(const struct system_file *file, bool supported[KIND_COUNT],
-                           struct settings *own, struct err_info *info) {
-    const struct head_value value = system_file_value(file, "kinds");
+static enum err read_kinds(const struct adapter_file *file, bool supported[KIND_COUNT],
+                           struct settings *declared, struct err_info *info) {
+    const struct metadata_value value = adapter_file_value(file, "kinds");
     struct text defaults = text_local(sizeof value.data + 1);
     struct statement_error error;
-    bool is_good = true;
+    bool is_valid = true;
 
-    for (const char *at = value.data + strspn(value.data, " ,"); *at != '\0' && is_good;) {
+    for (const char *at = value.data + strspn(value.data, " ,"); *at != '\0' && is_valid;) {
         const size_t length = strcspn(at, " ,");
         const size_t name = length > 2 && at[1] == '=' ? 2 : 0;
-        const enum kind kind = kind_by_word(at + name, length - name);
+        const enum kind kind = kind_by_name(at + name, length - name);
         if (kind == KIND_COUNT)
-            is_good = statement_fail(&error, 1, "expected " KINDS_LISTED ", or such as D=witness");
+            is_valid = statement_fail(&error, 1, "expected " KINDS_LISTED ", or such as D=witness");
         else
             supported[kind] = true;
 
@@ -45,28 +45,28 @@ static enum err read_kinds(const struct system_file *file, bool supported[KIND_C
         at += length + strspn(at + length, " ,");
     }
 
-    if (is_good &&
-        (defaults.length == 0 || settings_set(own, SETTING_KINDS, defaults.data, &error)))
+    if (is_valid &&
+        (defaults.length == 0 || settings_set(declared, SETTING_KINDS, defaults.data, &error)))
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "%s: `# kinds: %s`: %s",
-                        system_file_value(file, "system").data, value.data, error.message);
+                        adapter_file_value(file, "system").data, value.data, error.message);
 }
 
 /* Checks that the file can run each kind that the settings ask for. */
-static enum err check_supported(const struct system_file *file, const bool supported[KIND_COUNT],
+static enum err check_supported(const struct adapter_file *file, const bool supported[KIND_COUNT],
                                 const struct kinds *kinds, struct err_info *info) {
     struct text known = text_local(64);
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
         if (supported[kind])
-            text_addf(&known, "%s%s", known.length > 0 ? ", " : "", kind_words[kind]);
+            text_addf(&known, "%s%s", known.length > 0 ? ", " : "", kind_names[kind]);
     }
 
     for (enum kind kind = KIND_WITNESS; kind < KIND_COUNT; kind++) {
         if (!set_is_empty(kinds->declared[kind]) && !supported[kind])
             return err_describe(info, ERR_USAGE, "kinds: the file of %s cannot run a%s %s: %s%s",
-                                system_file_value(file, "system").data,
-                                kind == KIND_ARBITER ? "n" : "", kind_words[kind],
+                                adapter_file_value(file, "system").data,
+                                kind == KIND_ARBITER ? "n" : "", kind_names[kind],
                                 known.length > 0 ? "its line `# kinds:` has only "
                                                  : "it has no line `# kinds:`",
                                 known.data);
@@ -84,20 +84,21 @@ static bool may_grow(const struct settings *settings) {
 }
 
 /* The file's "# nodes:" is also the least that will do, unless it has "# minimum-nodes:". */
-static enum err check_minimum(const struct system_file *file, const struct settings *own,
+static enum err check_minimum(const struct adapter_file *file, const struct settings *declared,
                               uint8_t nodes, bool is_listed, struct err_info *info) {
-    const struct head_value title = system_file_value(file, "system"),
-                            minimum = system_file_value(file, "minimum-nodes");
-    struct settings least = { .nodes = settings_have(own, SETTING_NODES) ? own->nodes : 0 };
+    const struct metadata_value title = adapter_file_value(file, "system"),
+                                minimum = adapter_file_value(file, "minimum-nodes");
+    struct settings required = { .nodes =
+                                     settings_have(declared, SETTING_NODES) ? declared->nodes : 0 };
     struct statement_error error;
-    if (minimum.data[0] != '\0' && !settings_set(&least, SETTING_NODES, minimum.data, &error))
+    if (minimum.data[0] != '\0' && !settings_set(&required, SETTING_NODES, minimum.data, &error))
         return err_describe(info, ERR_USAGE, "%s: `# minimum-nodes: %s`: %s", title.data,
                             minimum.data, error.message);
-    if (nodes < least.nodes)
+    if (nodes < required.nodes)
         return err_describe(
             info, ERR_USAGE, "%s%s needs at least %d nodes to fail over: -n %d",
             is_listed ? text_temp("--config lists %d member%s, and ", nodes, plural(nodes)) : "",
-            title.data, least.nodes, least.nodes);
+            title.data, required.nodes, required.nodes);
 
     return ERR_NONE;
 }
@@ -106,21 +107,21 @@ static bool has_chosen_count(const struct settings *settings) {
     if (programs_are_service(&settings->programs))
         return settings_have(settings, SETTING_STORE_NODES);
     return settings_have(settings, SETTING_NODES) ||
-           node_names_listed(settings->programs.names) > 0;
+           node_names_list_length(settings->programs.names) > 0;
 }
 
 /* Leaves *out as it is if the file has no such line. */
-static enum err read_number(const struct system_file *file, const char *key, int64_t *out,
+static enum err read_number(const struct adapter_file *file, const char *key, int64_t *out,
                             struct err_info *info) {
-    const struct head_value value = system_file_value(file, key);
+    const struct metadata_value value = adapter_file_value(file, key);
     if (value.data[0] == '\0' || (text_parse_int(value.data, strlen(value.data), out) && *out >= 0))
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: expected a number",
-                        system_file_value(file, "system").data, key, value.data);
+                        adapter_file_value(file, "system").data, key, value.data);
 }
 
-enum err cluster_shape_read_listed(const struct system_file *file, struct system_setup *setup,
+enum err cluster_shape_read_listed(const struct adapter_file *file, struct system_setup *setup,
                                    struct err_info *info) {
     int64_t nodes = 0, port = 0, servers = 0;
     enum err err = read_number(file, "config-nodes", &nodes, info);
@@ -133,7 +134,7 @@ enum err cluster_shape_read_listed(const struct system_file *file, struct system
     out->nodes = (uint8_t)time_min(nodes, UINT8_MAX);
     out->proxy_port = (uint16_t)time_min(port, UINT16_MAX);
     out->proxy_servers = (uint8_t)time_min(servers, UINT8_MAX);
-    out->is_only_proxy = port != 0 && system_file_value(file, "assigned").data[0] == '\0';
+    out->is_only_proxy = port != 0 && adapter_file_value(file, "assigned").data[0] == '\0';
     return err;
 }
 
@@ -142,19 +143,20 @@ static bool next_node_line(const char **at, const char *key, struct node_set nod
                            struct node_line *out) {
     struct text value = text_local(sizeof out->text);
     const char *line = value.data;
-    if (!system_file_next_value(at, key, &value) || !node_lines_next(&line, out))
+    if (!adapter_file_next_value(at, key, &value) || !node_lines_next(&line, out))
         return false;
 
-    out->nodes = set_and(out->nodes, nodes);
+    out->nodes = set_intersect(out->nodes, nodes);
     return true;
 }
 
 /* Returns the nodes for which a haproxy.cfg was given as `D:FILE`. */
-static struct node_set named_proxies(const struct system_file *file) {
+static struct node_set named_proxies(const struct adapter_file *file) {
     struct node_set nodes = SET_EMPTY;
     struct node_line line;
-    for (const char *at = file->head; next_node_line(&at, "proxy-file", set_all(NODES_MAX), &line);)
-        nodes = set_or(nodes, line.nodes);
+    for (const char *at = file->metadata;
+         next_node_line(&at, "proxy-file", set_all(NODES_MAX), &line);)
+        nodes = set_union(nodes, line.nodes);
     return nodes;
 }
 
@@ -165,16 +167,16 @@ static struct node_set members_of(const struct kinds *kinds, uint8_t count) {
 
 /* Adds the nodes that the user's haproxy.cfg needs: a member for each of its servers, unless
  * something else has decided their number, and a proxy. */
-static enum err add_proxy_nodes(const struct system_file *file, struct settings *settings,
+static enum err add_proxy_nodes(const struct adapter_file *file, struct settings *settings,
                                 struct err_info *info) {
     const struct config_assignment *assignment = &system_setup(settings)->assignment;
     struct kinds *kinds = &settings->programs.kinds;
-    const bool is_open =
-        !has_chosen_count(settings) && system_file_value(file, "listed").data[0] == '\0';
+    const bool is_count_flexible =
+        !has_chosen_count(settings) && adapter_file_value(file, "listed").data[0] == '\0';
     const bool has_proxy = !set_is_empty(kinds->declared[KIND_PROXY]);
     uint8_t count = settings->nodes;
 
-    while (is_open && count <= NODES_MAX &&
+    while (is_count_flexible && count <= NODES_MAX &&
            set_count(members_of(kinds, (uint8_t)time_min(count, NODES_MAX))) <
                assignment->proxy_servers)
         count++;
@@ -194,19 +196,19 @@ static enum err add_proxy_nodes(const struct system_file *file, struct settings 
  * given a kind. */
 static void add_listed_kinds(const struct kinds *listed, struct settings *settings) {
     struct kinds *kinds = &settings->programs.kinds;
-    const struct node_set open = set_minus(set_all(settings->nodes), kinds_declared(kinds));
+    const struct node_set undeclared = set_minus(set_all(settings->nodes), kinds_declared(kinds));
     for (enum kind kind = 0; kind < KIND_COUNT; kind++)
         kinds->declared[kind] =
-            set_or(kinds->declared[kind], set_and(listed->declared[kind], open));
+            set_union(kinds->declared[kind], set_intersect(listed->declared[kind], undeclared));
 }
 
-/* Sets the number of nodes, and checks that it is enough for the file and for the kinds.  `own` has
- * what the file's head says. */
-static enum err count_nodes(const struct system_file *file, const struct settings *own,
+/* Sets the number of nodes, and checks that it is enough for the file and for the kinds. `declared`
+ * has what the file's head says. */
+static enum err count_nodes(const struct adapter_file *file, const struct settings *declared,
                             struct settings *settings, struct err_info *info) {
     const struct kinds *kinds = &settings->programs.kinds;
     const uint8_t needed = kinds_nodes_needed(kinds);
-    const int named = node_names_listed(settings->programs.names);
+    const int named = node_names_list_length(settings->programs.names);
     const uint8_t listed = system_setup(settings)->assignment.nodes;
     const bool uses_list = listed > 0 && !has_chosen_count(settings);
     if (uses_list && listed > NODES_MAX)
@@ -215,13 +217,13 @@ static enum err count_nodes(const struct system_file *file, const struct setting
                             listed, NODES_MAX);
 
     if (!settings_have(settings, SETTING_NODES))
-        settings->nodes = named > 0 ? (uint8_t)named : uses_list ? listed : own->nodes;
+        settings->nodes = named > 0 ? (uint8_t)named : uses_list ? listed : declared->nodes;
     if (settings->nodes < needed && may_grow(settings))
         settings->nodes = needed;
     if (listed > 0)
-        add_listed_kinds(&own->programs.kinds, settings);
+        add_listed_kinds(&declared->programs.kinds, settings);
 
-    const enum err err = check_minimum(file, own, settings->nodes, uses_list, info);
+    const enum err err = check_minimum(file, declared, settings->nodes, uses_list, info);
     if (err != ERR_NONE)
         return err;
     if (settings->nodes < needed)
@@ -236,43 +238,43 @@ static enum err count_nodes(const struct system_file *file, const struct setting
     return ERR_NONE;
 }
 
-enum err cluster_shape_complete(const struct system_file *file, struct settings *settings,
-                                enum setting *blamed, struct err_info *info) {
+enum err cluster_shape_complete(const struct adapter_file *file, struct settings *settings,
+                                enum setting *culprit, struct err_info *info) {
     struct programs *programs = &settings->programs;
-    struct settings own = { .nodes = SYSTEM_NODES };
+    struct settings declared = { .nodes = SYSTEM_NODES };
     bool supported[KIND_COUNT] = { false };
 
-    enum err err = system_file_default(file, SETTING_NODES, false, &own, info);
+    enum err err = adapter_file_apply_default(file, SETTING_NODES, false, &declared, info);
     if (err == ERR_NONE)
-        err = system_file_default(file, SETTING_LEADERS, false, &own, info);
+        err = adapter_file_apply_default(file, SETTING_LEADERS, false, &declared, info);
     if (err == ERR_NONE)
-        err = read_kinds(file, supported, &own, info);
+        err = read_kinds(file, supported, &declared, info);
     if (err != ERR_NONE)
         return err;
 
     if (!settings_have(settings, SETTING_LEADERS))
-        memcpy(programs->leaders, own.programs.leaders, sizeof programs->leaders);
+        memcpy(programs->leaders, declared.programs.leaders, sizeof programs->leaders);
     if (!settings_have(settings, SETTING_KINDS) && system_setup(settings)->assignment.nodes == 0)
-        programs->kinds = own.programs.kinds;
+        programs->kinds = declared.programs.kinds;
 
     if (programs->stable && programs_have_many_leaders(programs)) {
-        *blamed = SETTING_STABLE;
+        *culprit = SETTING_STABLE;
         return err_describe(info, ERR_USAGE,
                             "`stable` watches a single leader, and this system has many; try "
                             "`expect stable for 10s` in a scenario");
     }
 
     programs->kinds.declared[KIND_PROXY] =
-        set_or(programs->kinds.declared[KIND_PROXY],
-               set_minus(named_proxies(file), kinds_declared(&programs->kinds)));
-    if (file->head[0] != '\0')
+        set_union(programs->kinds.declared[KIND_PROXY],
+                  set_minus(named_proxies(file), kinds_declared(&programs->kinds)));
+    if (file->metadata[0] != '\0')
         err = check_supported(file, supported, &programs->kinds, info);
     if (err == ERR_NONE)
-        err = count_nodes(file, &own, settings, info);
+        err = count_nodes(file, &declared, settings, info);
     if (err == ERR_NONE && system_setup(settings)->assignment.proxy_port != 0)
         err = add_proxy_nodes(file, settings, info);
     if (err != ERR_NONE && settings_have(settings, SETTING_KINDS))
-        *blamed = SETTING_KINDS;
+        *culprit = SETTING_KINDS;
     return err;
 }
 
@@ -282,7 +284,7 @@ static enum err check_scopes(const char *arguments, struct node_set nodes, struc
     for (const char *end = arguments + strlen(arguments); arguments < end;) {
         size_t length;
         const char *argument = text_next_line(&arguments, end, &length), *path = argument;
-        const struct node_set missing = set_minus(config_take_scope(&path), nodes);
+        const struct node_set missing = set_minus(config_parse_scope(&path), nodes);
         if (!set_is_empty(missing))
             return err_describe(info, ERR_USAGE,
                                 "--config %.*s: the system has no node %s, only %s", (int)length,
@@ -293,7 +295,7 @@ static enum err check_scopes(const char *arguments, struct node_set nodes, struc
 }
 
 /* Gives each proxy its haproxy.cfg, and checks that the file can reach every member. */
-static enum err assign_proxy_files(const struct system_file *file, struct settings *settings,
+static enum err assign_proxy_files(const struct adapter_file *file, struct settings *settings,
                                    struct err_info *info) {
     struct config_assignment *out = &system_setup(settings)->assignment;
     const struct kinds *kinds = &settings->programs.kinds;
@@ -306,7 +308,7 @@ static enum err assign_proxy_files(const struct system_file *file, struct settin
 
     struct node_set without_file = proxies;
     struct node_line line;
-    for (const char *at = file->head; next_node_line(&at, "proxy-file", proxies, &line);) {
+    for (const char *at = file->metadata; next_node_line(&at, "proxy-file", proxies, &line);) {
         const struct node_set nodes =
             set_is_empty(line.nodes) ? set_minus(proxies, named) : line.nodes;
         (void)node_lines_add(out->files, sizeof out->files, nodes, line.text);
@@ -320,7 +322,7 @@ static enum err assign_proxy_files(const struct system_file *file, struct settin
         has_chosen_count(settings) || out->listed[0] != '\0')
         return ERR_NONE;
 
-    const struct head_value supported = system_file_value(file, "kinds");
+    const struct metadata_value supported = adapter_file_value(file, "kinds");
     const char *other_kind =
         text_temp(", or say that a node holds no data, as in --set kinds=%s=%.*s",
                   node_name(out->proxy_servers), (int)strcspn(supported.data, " "), supported.data);
@@ -328,10 +330,10 @@ static enum err assign_proxy_files(const struct system_file *file, struct settin
                         "--config: the haproxy.cfg has %d server%s, but %d members would run, and "
                         "any of them can become the leader. Choose their number with -n%s",
                         out->proxy_servers, plural(out->proxy_servers), set_count(members),
-                        text_starts(supported.data, kind_words[KIND_PROXY]) ? "" : other_kind);
+                        text_starts_with(supported.data, kind_names[KIND_PROXY]) ? "" : other_kind);
 }
 
-enum err cluster_shape_assign_files(const struct system_file *file,
+enum err cluster_shape_assign_files(const struct adapter_file *file,
                                     const struct trace_header *header, struct settings *settings,
                                     struct err_info *info) {
     struct config_assignment *out = &system_setup(settings)->assignment;
@@ -342,17 +344,17 @@ enum err cluster_shape_assign_files(const struct system_file *file,
     struct node_line line;
 
     out->files[0] = out->same_identity[0] = out->listed[0] = '\0';
-    for (const char *at = file->head; next_node_line(&at, "listed", set_all(NODES_MAX), &line);)
+    for (const char *at = file->metadata; next_node_line(&at, "listed", set_all(NODES_MAX), &line);)
         (void)node_lines_add(out->listed, sizeof out->listed, line.nodes, line.text);
-    for (const char *at = file->head; next_node_line(&at, "assigned", nodes, &line);)
+    for (const char *at = file->metadata; next_node_line(&at, "assigned", nodes, &line);)
         (void)node_lines_add(out->files, sizeof out->files, line.nodes, line.text);
-    for (const char *at = file->head; next_node_line(&at, "same-identity", nodes, &line);) {
+    for (const char *at = file->metadata; next_node_line(&at, "same-identity", nodes, &line);) {
         if (set_count(line.nodes) > 1)
             (void)node_lines_add(out->same_identity, sizeof out->same_identity, line.nodes,
                                  line.text);
     }
 
-    for (const char *at = file->head; next_node_line(&at, "without-file", members, &line);) {
+    for (const char *at = file->metadata; next_node_line(&at, "without-file", members, &line);) {
         if (!set_is_empty(line.nodes) && !has_chosen_count(settings))
             return err_describe(
                 info, ERR_USAGE,

@@ -78,7 +78,8 @@ static enum err copy_file(const char *path, int number, struct text *out, struct
     err = programs_unpack(&file, "", &copy, info);
     text_add(out, number > 1 ? "\n" : "");
     text_add(out, copy.data);
-    return out->cut ? err_describe(info, ERR_USAGE, "--config: there are too many files") : err;
+    return out->truncated ? err_describe(info, ERR_USAGE, "--config: there are too many files")
+                          : err;
 }
 
 enum err config_files_copy(const char *paths, const char *home, struct text *out,
@@ -88,11 +89,11 @@ enum err config_files_copy(const char *paths, const char *home, struct text *out
     for (int number = 1; err == ERR_NONE && paths < end; number++) {
         struct text path = text_local(PROGRAM_BYTES);
         size_t length;
-        const bool has_scope = !set_is_empty(config_take_scope(&paths));
+        const bool has_scope = !set_is_empty(config_parse_scope(&paths));
         const char *line = text_next_line(&paths, end, &length);
 
         /* A shell does not expand the tilde after a scope. */
-        const bool is_in_home = has_scope && home != NULL && text_starts(line, "~/");
+        const bool is_in_home = has_scope && home != NULL && text_starts_with(line, "~/");
         text_add(&path, is_in_home ? home : "");
         text_add_n(&path, line + is_in_home, length - is_in_home);
         err = copy_file(path.data, number, out, info);

@@ -20,44 +20,46 @@
 #define PROBE_NS (60 * NS_PER_S)
 #define PROBE_FAILS 42 /* a status that no mishap of the shell has */
 
-#define GIVE_UP "exit " TEXT_OF(PROBE_FAILS)
+#define EXIT_UNSUPPORTED_SCRIPT "exit " STRINGIFY(PROBE_FAILS)
 
-#define REQUIRE_OWN_PROC "read -r id rest < /proc/self/stat; [ \"$id\" = $$ ] || " GIVE_UP
+#define REQUIRE_OWN_PROC                                                                           \
+    "read -r id rest < /proc/self/stat; [ \"$id\" = $$ ] || " EXIT_UNSUPPORTED_SCRIPT
 
 /* The fault comes a moment after the start, so a command gets many chances to run into it. */
 #define UNTIL_IT_FAILS(command)                                                                    \
-    "i=0; while " command "; do i=$((i + 1)); [ $i -lt 100 ] || " GIVE_UP "; sleep 0.02; done"
+    "i=0; while " command "; do i=$((i + 1)); [ $i -lt 100 ] || " EXIT_UNSUPPORTED_SCRIPT          \
+    "; sleep 0.02; done"
 
 enum probe { PROBE_DISK, PROBE_FULL_DISK, PROBE_PROCESSES, PROBE_COUNT };
 
 static const struct {
     const char *script;
     int64_t disk_us;
-    const char *refusal;
+    const char *error_message;
 } probes[PROBE_COUNT] = {
     [PROBE_DISK] = {
         .script = UNTIL_IT_FAILS("dd if=/dev/null of=\"$NODE_DIR/probe\" conv=fsync"),
         .disk_us = DISK_FAILS,
-        .refusal = "a node's disk can have no fault on this machine: that needs seccomp of "
+        .error_message = "a node's disk can have no fault on this machine: that needs seccomp of "
                    "Linux 5.7 or later",
     },
     [PROBE_FULL_DISK] = {
         /* With the host's /proc, a write may fail by chance: /proc/PID is another process. */
         .script = REQUIRE_OWN_PROC "; " UNTIL_IT_FAILS("echo >> \"$NODE_DIR/probe\""),
         .disk_us = DISK_FULL,
-        .refusal = "a node's disk cannot be made full on this machine: that needs seccomp of "
+        .error_message = "a node's disk cannot be made full on this machine: that needs seccomp of "
                    "Linux 5.7 or later, and a /proc of the node's own",
     },
     [PROBE_PROCESSES] = {
         .script = REQUIRE_OWN_PROC,
-        .refusal = "the processes of a node cannot be told apart on this machine: that needs "
+        .error_message = "the processes of a node cannot be told apart on this machine: that needs "
                    "a /proc of the node's own, which a container may refuse",
     },
 };
 
 /* Returns the probe that a command needs, other than that of clocks, or PROBE_COUNT. */
 static enum probe probe_of(const struct command *command) {
-    if (command_strikes_component(command))
+    if (command_targets_component(command))
         return PROBE_PROCESSES;
     if (command->kind != COMMAND_DISK)
         return PROBE_COUNT;
@@ -79,17 +81,20 @@ static enum err run_probe(enum probe probe, struct err_info *info) {
     const struct trace_header header = { .subject = &subject_system, .elect.nodes = NODES_MIN };
     struct system_config config = { .ports = "" };
     text_copy(config.command[JOB_START], sizeof config.command[JOB_START], probes[probe].script);
-    const struct probe_options options = { .disk_us = probes[probe].disk_us, .limit_ns = PROBE_NS };
-    has_passed[probe] = system_try(&header, &config, &options, &programs_launcher) != PROBE_FAILS;
-    return has_passed[probe] ? ERR_NONE
-                             : err_describe(info, ERR_UNSUPPORTED, "%s", probes[probe].refusal);
+    const struct probe_options options = { .disk_us = probes[probe].disk_us,
+                                           .timeout_ns = PROBE_NS };
+    has_passed[probe] =
+        probe_run_command(&header, &config, &options, &programs_launcher) != PROBE_FAILS;
+    return has_passed[probe]
+               ? ERR_NONE
+               : err_describe(info, ERR_UNSUPPORTED, "%s", probes[probe].error_message);
 }
 
 enum err machine_probe_clocks(struct err_info *info) {
     static bool has_passed;
     enum err err = has_passed ? ERR_NONE : programs_open(info);
     if (err == ERR_NONE && !has_passed)
-        err = system_probe_clocks(&programs_launcher, info);
+        err = probe_movable_clocks(&programs_launcher, info);
 
     has_passed = err == ERR_NONE;
     return err;

@@ -47,8 +47,8 @@ static enum err check_folder(struct log_folder logs, const char *path, struct er
     DIR *folder = opendir(path);
     if (folder == NULL)
         return errno == ENOENT ? ERR_NONE
-                               : output_refuse(path, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
-                                               strerror(errno), info);
+                               : output_error(path, errno == ENOTDIR ? ERR_USAGE : ERR_WRITE,
+                                              strerror(errno), info);
 
     const char *log = logs.force ? NULL : next_log(folder);
     if (log != NULL)
@@ -61,16 +61,16 @@ static enum err check_folder(struct log_folder logs, const char *path, struct er
 }
 
 static enum err open_folder(const char *path, struct trace_header *header, struct err_info *info) {
-    char whole[PATH_MAX];
+    char absolute[PATH_MAX];
     enum err err = ERR_NONE;
 
     output_make_parents(path, 0777);
     const bool made = mkdir(path, 0777) == 0 || errno == EEXIST;
-    DIR *folder = made && realpath(path, whole) != NULL ? opendir(whole) : NULL;
+    DIR *folder = made && realpath(path, absolute) != NULL ? opendir(absolute) : NULL;
     if (folder == NULL)
-        return output_refuse(path, ERR_WRITE, strerror(errno), info);
-    if (strlen(whole) >= sizeof system_setup(header)->log_folder)
-        err = output_refuse(path, ERR_WRITE, strerror(ENAMETOOLONG), info);
+        return output_error(path, ERR_WRITE, strerror(errno), info);
+    if (strlen(absolute) >= sizeof system_setup(header)->log_folder)
+        err = output_error(path, ERR_WRITE, strerror(ENAMETOOLONG), info);
 
     while (err == ERR_NONE) {
         const char *log = next_log(folder);
@@ -82,12 +82,12 @@ static enum err open_folder(const char *path, struct trace_header *header, struc
     }
 
     closedir(folder);
-    text_copy(system_setup(header)->log_folder, sizeof system_setup(header)->log_folder, whole);
+    text_copy(system_setup(header)->log_folder, sizeof system_setup(header)->log_folder, absolute);
     return err;
 }
 
-enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
-                        struct err_info *info) {
+enum err saved_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
+                         struct err_info *info) {
     struct text path = text_local(PATH_MAX);
     text_add(&path, logs.path);
     if (run != NULL)

@@ -6,5 +6,5 @@
 #include "runtime/session/subject_session.h"
 
 /* See log_folder_open(). */
-enum err kept_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
-                        struct err_info *info);
+enum err saved_logs_open(struct log_folder logs, const char *run, struct trace_header *header,
+                         struct err_info *info);

@@ -39,12 +39,13 @@
 /* ---- which is meant ---- */
 
 static bool has_pattern_of_nodes(const struct settings *settings) {
-    const bool has_pattern = (settings->given & (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
-    return has_pattern && (settings->given & SETTINGS_OF_APPS) == 0;
+    const bool has_pattern =
+        (settings->specified & (SETTING_BIT(WORKS) | SETTING_BIT(BEGINS))) != 0;
+    return has_pattern && (settings->specified & SETTINGS_OF_APPS) == 0;
 }
 
-static bool system_is_meant(const struct settings *settings) {
-    REQUIRE(setting_row(SETTING_OWN) == system_settings.rows); /* see settings.h */
+static bool system_matches(const struct settings *settings) {
+    REQUIRE(setting_row(SETTING_CUSTOM) == system_settings.rows); /* see settings.h */
 
     if (has_pattern_of_nodes(settings))
         return true;
@@ -53,12 +54,12 @@ static bool system_is_meant(const struct settings *settings) {
     if (!settings_have_command(settings) || settings->line[SETTING_PROGRAM] != 0)
         return false;
 
-    struct system_file file;
+    struct adapter_file file;
     return settings_have(settings, SETTING_STATE) ||
-           system_file_find(settings->programs.command, &file);
+           adapter_file_find(settings->programs.command, &file);
 }
 
-static bool service_is_meant(const struct settings *settings) {
+static bool service_matches(const struct settings *settings) {
     return settings_have(settings, SETTING_STORE) ||
            (has_pattern_of_nodes(settings) && settings_have(settings, SETTING_STORE_NODES));
 }
@@ -87,8 +88,9 @@ static const char *similar_survey(const struct run_draft *draft) {
             continue;
 
         if (kind == COMMAND_KILL)
-            return !is_service && who_uses(&statement->words, 1u << WHO_ALL) ? " --only kill-all"
-                                                                             : " --only kill";
+            return !is_service && selectors_in_use(&statement->selectors, 1u << SELECTOR_ALL)
+                       ? " --only kill-all"
+                       : " --only kill";
         if (kind == COMMAND_PARTITION || kind == COMMAND_ISOLATE)
             return " --only partition";
         if (kind == COMMAND_RESIGN && can_resign && !is_service)
@@ -114,10 +116,10 @@ static void suggest_survey(const struct run_draft *draft) {
 
 /* Adds an error if this machine cannot do to a real system what the scenario or a setting asks. */
 static void check_machine(const struct run_draft *draft) {
-    const struct settings *all = &draft->settings;
+    const struct settings *settings = &draft->settings;
     const struct scenario *scenario = draft->scenario;
     struct diagnostics *diagnostics = draft->diagnostics;
-    if (diagnostics->exit != EXIT_HOLDS) {
+    if (diagnostics->exit != EXIT_PASS) {
         suggest_survey(draft);
         return; /* the probes take time */
     }
@@ -130,9 +132,9 @@ static void check_machine(const struct run_draft *draft) {
         return;
     }
 
-    err = system_setup(all)->movable_clocks ? machine_probe_clocks(&info) : ERR_NONE;
+    err = system_setup(settings)->movable_clocks ? machine_probe_clocks(&info) : ERR_NONE;
     if (err != ERR_NONE)
-        diagnostics_add(diagnostics, err_exit_code(err), all->line[SETTING_MOVABLE_CLOCKS], 1,
+        diagnostics_add(diagnostics, err_exit_code(err), settings->line[SETTING_MOVABLE_CLOCKS], 1,
                         info.text);
 }
 
@@ -147,12 +149,12 @@ static void complete_shared(struct run_draft *draft) {
     const bool wants_short = settings_have(draft->options, SETTING_TIMEOUTS) &&
                              text_equal(system_setup(draft->options)->timeouts, "short");
     if (wants_short && !text_equal(setup->timeouts, "short"))
-        diagnostics_add(draft->diagnostics, EXIT_HOLDS, 0, 0,
+        diagnostics_add(draft->diagnostics, EXIT_PASS, 0, 0,
                         "this system has no short timeouts, so it runs with its default ones");
 }
 
 static void complete_system(struct run_draft *draft) {
-    enum setting blamed = SETTING_PROGRAM;
+    enum setting culprit = SETTING_PROGRAM;
     struct err_info info;
 
     /* A lease in a built-in scenario is meant for the built-in election. */
@@ -160,10 +162,10 @@ static void complete_system(struct run_draft *draft) {
     const bool is_built_in = draft->scenario != NULL && draft->scenario->is_built_in;
     setup->lease_us = (is_built_in ? draft->options : &draft->settings)->timers.lease_us;
 
-    enum err err = systems_complete(&draft->settings, &blamed, &info);
+    enum err err = systems_complete(&draft->settings, &culprit, &info);
     if (err == ERR_NONE && setup->moves_first_leader &&
         !action_is_listed(setup->actions, VERB_RESIGN)) {
-        blamed = SETTING_SWITCHOVER_FIRST;
+        culprit = SETTING_SWITCHOVER_FIRST;
         err = err_describe(&info, ERR_USAGE,
                            "`switchover-first` needs a system with the action `resign`");
     }
@@ -171,7 +173,7 @@ static void complete_system(struct run_draft *draft) {
     if (err == ERR_NONE)
         complete_shared(draft);
     else
-        diagnostics_add(draft->diagnostics, err_exit_code(err), draft->settings.line[blamed], 1,
+        diagnostics_add(draft->diagnostics, err_exit_code(err), draft->settings.line[culprit], 1,
                         info.text);
 
     /* The scenario itself has asked for the simulator. */
@@ -179,9 +181,9 @@ static void complete_system(struct run_draft *draft) {
         suggest_survey(draft);
 }
 
-static enum err dry_run(const struct trace_header *header, struct text *remark,
+static enum err dry_run(const struct trace_header *header, struct text *note,
                         const char **unchecked, struct err_info *info) {
-    configuration_describe_plan(header, remark);
+    configuration_describe_plan(header, note);
 
     bool are_checked;
     const enum err err = systems_check_options(header, &are_checked, info);
@@ -192,18 +194,18 @@ static enum err dry_run(const struct trace_header *header, struct text *remark,
 
 /* ---- the end ---- */
 
-static void describe_app_trouble(const struct app *app, int64_t now_us, struct unfinished *out) {
-    const struct app_evidence *seen = &app->seen;
-    struct text text = text_in(out->trouble, sizeof out->trouble);
+static void describe_app_problem(const struct app *app, int64_t now_us, struct pending_work *out) {
+    const struct app_evidence *seen = &app->evidence;
+    struct text text = text_init(out->problem, sizeof out->problem);
     struct text connection = text_local(32);
     app_connections_add_brief(&seen->connections, &connection);
 
-    int64_t left_us = app->limit_us - app->behind_us;
+    int64_t left_us = app->limit_us - app->lag_us;
     if (app->max_downtime_us > 0)
         left_us = time_min(left_us, app->max_downtime_us - app->last.length_us);
 
-    const bool is_behind = app->behind_us >= APP_BEHIND_US && app_cluster_serves(app, now_us);
-    if (is_behind && left_us >= US_PER_S && app->condition != APP_OBSERVED)
+    const bool is_behind = app->lag_us >= APP_BEHIND_US && app_cluster_serves(app, now_us);
+    if (is_behind && left_us >= US_PER_S && app->condition != APP_RECOVERING)
         text_addf(&text, "; %lld s left", (long long)(left_us / US_PER_S));
     if (seen->error[0] != '\0')
         text_addf(&text, seen->is_of_request ? "; requests fail with %s" : "; the app prints `%s`",
@@ -214,16 +216,16 @@ static void describe_app_trouble(const struct app *app, int64_t now_us, struct u
     out->is_urgent = is_behind && app_is_down(app) && seen->error[0] != '\0';
 }
 
-static void find_unfinished(const struct state *state, struct unfinished *out) {
+static void find_unfinished(const struct state *state, struct pending_work *out) {
     const struct writes *writes = &system_state(state)->writes;
-    out->busy = state_acting(state);
-    out->busy_until = "the end of the action";
-    if (!system_state(state)->is_store)
+    out->busy = state_nodes_with_action(state);
+    out->busy_description = "the end of the action";
+    if (!system_state(state)->has_store)
         out->member_check = &system_commands[SYSTEM_COMMAND_CHECK_MEMBERS];
 
     const struct app *app = &system_state(state)->app;
     if (app->has_outage)
-        describe_app_trouble(app, state->now_us, out);
+        describe_app_problem(app, state->now_us, out);
     if (app->condition == APP_RECOVERED && app->jobs.stage == APP_JOBS_AWAITED)
         out->result = "your application's open jobs to end (--set job-timeout)";
     else if (app_deadline_us(app, 0) != TIME_PAST && app_cluster_serves(app, state->now_us))
@@ -233,8 +235,8 @@ static void find_unfinished(const struct state *state, struct unfinished *out) {
 
     /* Clients write all the time.  Reading back shows whether an acknowledged write is lost. */
     out->last_command = &system_commands[SYSTEM_COMMAND_READ];
-    out->asked_us = writes->asked_us;
-    out->needs_leader = !system_state(state)->is_store;
+    out->submitted_us = writes->read_requested_us;
+    out->needs_leader = !system_state(state)->has_store;
     if (!writes_read_back(writes))
         out->result = "the clients to read their writes back";
 }
@@ -267,7 +269,7 @@ static enum err help(const char *name, const char **out, struct err_info *info) 
     const struct builtin *found = builtin_row(systems, name, strlen(name));
     if (found == NULL)
         found = builtin_row(stores, name, strlen(name));
-    return found != NULL ? system_file_text(found, "help", out, info) : ERR_NONE;
+    return found != NULL ? adapter_file_verb_output(found, "help", out, info) : ERR_NONE;
 }
 
 static const struct catalog catalog = {
@@ -290,22 +292,22 @@ static const struct catalog catalog = {
 /* ---- the two subjects ---- */
 
 const struct subject_session system_session = {
-    .is_meant = system_is_meant,
-    .complete = complete_system,
+    .matches = system_matches,
+    .apply_defaults = complete_system,
     .check_machine = check_machine,
     .dry_run = dry_run,
     .start = systems_open,
-    .find_unfinished = find_unfinished,
+    .find_pending_work = find_unfinished,
     .catalog = &catalog,
-    .open_logs = kept_logs_open,
+    .open_logs = saved_logs_open,
 };
 
 const struct subject_session service_session = {
-    .is_meant = service_is_meant,
-    .complete = complete_system,
+    .matches = service_matches,
+    .apply_defaults = complete_system,
     .check_machine = check_machine,
     .dry_run = dry_run,
     .start = systems_open,
-    .find_unfinished = find_unfinished,
-    .open_logs = kept_logs_open,
+    .find_pending_work = find_unfinished,
+    .open_logs = saved_logs_open,
 };

@@ -28,12 +28,12 @@ static bool read_kinds(struct reader *in, struct settings *settings) {
     do {
         struct reader ahead = *in;
         const char *word = "";
-        const size_t length = reader_any(&ahead, &word);
+        const size_t length = reader_any_word(&ahead, &word);
         if (length < 3 || word[0] < 'A' || word[0] >= 'A' + NODES_MAX || word[1] != '=')
             return reader_fail_with(in, "expected a node and its kind, such as D=witness");
 
         const uint8_t node = (uint8_t)(word[0] - 'A');
-        const enum kind kind = kind_by_word(word + 2, length - 2);
+        const enum kind kind = kind_by_name(word + 2, length - 2);
         if (kind == KIND_COUNT)
             return reader_failf(in, "unknown kind `%.*s`: expected member, " KINDS_LISTED,
                                 (int)(length - 2 < 40 ? length - 2 : 40), word + 2);
@@ -42,7 +42,7 @@ static bool read_kinds(struct reader *in, struct settings *settings) {
 
         out->declared[kind] = set_with(out->declared[kind], node);
         *in = ahead;
-    } while (reader_more(in));
+    } while (reader_has_word(in));
 
     return true;
 }
@@ -52,7 +52,7 @@ static void print_kinds(const struct settings *settings, struct text *out) {
 }
 
 static bool read_max_lost(struct reader *in, struct settings *out) {
-    system_setup(out)->max_lost.is_given = true;
+    system_setup(out)->max_lost.is_specified = true;
     return reader_int(in, "a number of writes", 0, UINT32_MAX, &system_setup(out)->max_lost.count);
 }
 
@@ -102,121 +102,128 @@ static const char *const one_or_many[] = { "one", "many", NULL };
 #define APP_IN_FILE "an application is given on the command line: ringleader ... --app COMMAND"
 #define PATTERN_IN_FILE "a pattern is given on the command line: ringleader ... --works REGEX"
 
-#define ROW(symbol) (SETTING_##symbol - SETTING_OWN)
-#define OWN(member) SETTING_OWN_MEMBER(struct system_setup, member)
+#define ROW(symbol) (SETTING_##symbol - SETTING_CUSTOM)
+#define SETUP_MEMBER(member) SETTING_PRIVATE_MEMBER(struct system_setup, member)
 
 static const struct setting_info rows[] = {
     [ROW(STATE)] = { "state", "COMMAND",
                      "a command that prints a node's role; PROGRAM then starts your own system",
-                     VALUE_COMMAND, OWN(state), .is_option = true, .heading = HEADING_SYSTEM },
+                     VALUE_COMMAND, SETUP_MEMBER(state), .is_option = true,
+                     .heading = HEADING_SYSTEM },
     [ROW(CLIENT)] = { "client", "COMMAND",
                       "a command that writes to a real system and reads back, run beside each "
                       "node; or none",
-                      VALUE_COMMAND, OWN(client), .is_option = true, .heading = HEADING_SYSTEM },
-    [ROW(OUTSIDE_CLIENT)] = { "outside-client", "yes|no",
-                              "run the client on a machine that is no member, too, and give its "
-                              "downtime",
-                              VALUE_CHOICE, OWN(outside_client), .heading = HEADING_SYSTEM,
-                              .words = yes_or_no },
+                      VALUE_COMMAND, SETUP_MEMBER(client), .is_option = true,
+                      .heading = HEADING_SYSTEM },
+    [ROW(EXTERNAL_CLIENT)] = { "outside-client", "yes|no",
+                               "run the client on a machine that is no member, too, and give its "
+                               "downtime",
+                               VALUE_CHOICE, SETUP_MEMBER(external_client),
+                               .heading = HEADING_SYSTEM, .choices = yes_or_no },
     [ROW(LOOKUP)] = { "lookup", "yes|no",
                       "call the client with `lookup`, too, and count stale reads", VALUE_CHOICE,
-                      OWN(lookup), .heading = HEADING_SYSTEM, .words = yes_or_no },
+                      SETUP_MEMBER(lookup), .heading = HEADING_SYSTEM, .choices = yes_or_no },
     [ROW(TIMEOUTS)] = { "timeouts", "WHICH",
                         "`default`, which are the real system's own, or `short`", VALUE_CHOICE,
-                        OWN(timeouts), .is_option = true, .heading = HEADING_SYSTEM,
-                        .words = short_or_default },
+                        SETUP_MEMBER(timeouts), .is_option = true, .heading = HEADING_SYSTEM,
+                        .choices = short_or_default },
     [ROW(FAILOVER)] = { "failover", "DUR",
                         "how long a real system may take to fail over (P in scenarios)",
-                        VALUE_TIMER, OWN(failover_us), .heading = HEADING_SYSTEM },
-    [ROW(PATIENCE)] = { "patience", "DUR",
-                        "how long to wait for a real system to start, fail over, recover or "
-                        "be read back",
-                        VALUE_TIMER, SETTING_MEMBER(programs.patience_us),
-                        .heading = HEADING_SYSTEM },
+                        VALUE_TIMER, SETUP_MEMBER(failover_us), .heading = HEADING_SYSTEM },
+    [ROW(WAIT_TIMEOUT)] = { "patience", "DUR",
+                            "how long to wait for a real system to start, fail over, recover or "
+                            "be read back",
+                            VALUE_TIMER, SETTING_MEMBER(programs.wait_timeout_us),
+                            .heading = HEADING_SYSTEM },
     [ROW(MOVABLE_CLOCKS)] = { "movable-clocks", "",
                               "trace the nodes' processes, so that `clock` works in the dashboard",
-                              VALUE_FLAG, OWN(movable_clocks), .heading = HEADING_SYSTEM },
+                              VALUE_FLAG, SETUP_MEMBER(movable_clocks), .heading = HEADING_SYSTEM },
     [ROW(SWITCHOVER_FIRST)] = { "switchover-first", "",
                                 "if the first node leads, do a switchover before the clients begin",
-                                VALUE_FLAG, OWN(moves_first_leader), .heading = HEADING_SYSTEM },
+                                VALUE_FLAG, SETUP_MEMBER(moves_first_leader),
+                                .heading = HEADING_SYSTEM },
     [ROW(MAX_LOST)] = { "max-lost", "N", "fail if more acknowledged writes are lost", VALUE_OTHER,
-                        OWN(max_lost), .is_option = true, .heading = HEADING_SYSTEM,
+                        SETUP_MEMBER(max_lost), .is_option = true, .heading = HEADING_SYSTEM,
                         .read = read_max_lost, .print = print_max_lost,
                         .property = "store-durability" },
     [ROW(KINDS)] = { "kinds", "LIST",
                      "nodes of a real system that are a witness, monitor, arbiter or proxy: "
                      "D=witness",
                      VALUE_LIST, SETTING_MEMBER(programs.kinds), .heading = HEADING_SYSTEM,
-                     .read = read_kinds, .print = print_kinds, .refusal = KINDS_NEED_SYSTEM },
+                     .read = read_kinds, .print = print_kinds,
+                     .unsupported_message = KINDS_NEED_SYSTEM },
     [ROW(LEADERS)] = { "leaders", "HOW",
                        "`one`, or `many` for a real system with several primaries", VALUE_CHOICE,
                        SETTING_MEMBER(programs.leaders), .heading = HEADING_SYSTEM,
-                       .words = one_or_many },
+                       .choices = one_or_many },
     [ROW(MAX_STALE)] = { "max-stale", "DUR",
                          "fail if a client has stale reads for longer than this", VALUE_LIMIT,
-                         OWN(max_stale_us), .heading = HEADING_SYSTEM, .property = "fresh-reads" },
+                         SETUP_MEMBER(max_stale_us), .heading = HEADING_SYSTEM,
+                         .property = "fresh-reads" },
     [ROW(STORE)] = { "store", "STORE",
                      "where your service, which follows --, takes its lock: redis, etcd, postgres "
                      "...",
-                     VALUE_COMMAND, OWN(store), .is_option = true, .heading = HEADING_SERVICE,
-                     .expected = "a store, such as redis",
-                     .refusal =
+                     VALUE_COMMAND, SETUP_MEMBER(store), .is_option = true,
+                     .heading = HEADING_SERVICE, .expected = "a store, such as redis",
+                     .unsupported_message =
                          "a store is chosen on the command line: ringleader ... --store STORE" },
     [ROW(STORE_NODES)] = { "store-nodes", "N",
                            "number of the store's nodes; -n counts the copies of the service",
-                           VALUE_OTHER, OWN(store_nodes), .is_option = true,
+                           VALUE_OTHER, SETUP_MEMBER(store_nodes), .is_option = true,
                            .heading = HEADING_SERVICE, .read = read_store_nodes,
                            .print = print_store_nodes },
     [ROW(WORKS)] = { "works", "REGEX",
                      "a line that the leader prints for each piece of work; it may have the "
                      "groups lock, job and token (repeatable)",
-                     VALUE_PATTERN, OWN(works), .is_option = true, .heading = HEADING_SERVICE,
-                     .refusal = PATTERN_IN_FILE },
+                     VALUE_PATTERN, SETUP_MEMBER(works), .is_option = true,
+                     .heading = HEADING_SERVICE, .unsupported_message = PATTERN_IN_FILE },
     [ROW(BEGINS)] = { "begins", "REGEX",
                       "instead of --works: a line with which a long or silent job begins",
-                      VALUE_PATTERN, OWN(begins), .is_option = true, .heading = HEADING_SERVICE,
-                      .refusal = PATTERN_IN_FILE },
+                      VALUE_PATTERN, SETUP_MEMBER(begins), .is_option = true,
+                      .heading = HEADING_SERVICE, .unsupported_message = PATTERN_IN_FILE },
     [ROW(ENDS)] = { "ends", "REGEX",
                     "a line with which that job ends, or which says that the lock is lost",
-                    VALUE_PATTERN, OWN(ends), .is_option = true, .heading = HEADING_SERVICE,
-                    .refusal = PATTERN_IN_FILE },
+                    VALUE_PATTERN, SETUP_MEMBER(ends), .is_option = true,
+                    .heading = HEADING_SERVICE, .unsupported_message = PATTERN_IN_FILE },
     [ROW(IDLE)] = { "idle", "DUR", "a copy or application without work for this long has stopped",
-                    VALUE_TIMER, OWN(idle_us), .heading = HEADING_SERVICE },
+                    VALUE_TIMER, SETUP_MEMBER(idle_us), .heading = HEADING_SERVICE },
     [ROW(CONFIG)] = { "config", "FILE", "a configuration file, or B:FILE for one node (repeatable)",
-                      VALUE_PATHS, OWN(config_paths), .is_option = true, .heading = HEADING_SYSTEM,
-                      .refusal = "a configuration file is named on the command line: ringleader "
-                                 "... --config FILE" },
+                      VALUE_PATHS, SETUP_MEMBER(config_paths), .is_option = true,
+                      .heading = HEADING_SYSTEM,
+                      .unsupported_message =
+                          "a configuration file is named on the command line: ringleader "
+                          "... --config FILE" },
     [ROW(APP)] = { "app", "COMMAND", "a process of your application (repeatable)", VALUE_COMMANDS,
-                   OWN(app), .is_option = true, .heading = HEADING_APP, .refusal = APP_IN_FILE,
-                   .property = "application" },
+                   SETUP_MEMBER(app), .is_option = true, .heading = HEADING_APP,
+                   .unsupported_message = APP_IN_FILE, .property = "application" },
     [ROW(REQUEST)] = { "request", "COMMAND",
                        "a command that succeeds if your application is served", VALUE_COMMAND,
-                       OWN(request), .is_option = true, .heading = HEADING_APP,
-                       .refusal = APP_IN_FILE },
+                       SETUP_MEMBER(request), .is_option = true, .heading = HEADING_APP,
+                       .unsupported_message = APP_IN_FILE },
     [ROW(EVERY)] = { "every", "DUR",
                      "the period of a scheduled job; with a group `job`, each period must have one",
-                     VALUE_TIMER, OWN(every_us), .is_option = true, .heading = HEADING_SERVICE,
-                     .property = "at-least-once" },
+                     VALUE_TIMER, SETUP_MEMBER(every_us), .is_option = true,
+                     .heading = HEADING_SERVICE, .property = "at-least-once" },
     [ROW(MAX_LOST_JOBS)] = { "max-lost-jobs", "N", "fail if more of its jobs begin and never end",
-                             VALUE_OTHER, OWN(max_lost_jobs), .heading = HEADING_APP,
+                             VALUE_OTHER, SETUP_MEMBER(max_lost_jobs), .heading = HEADING_APP,
                              .read = read_max_lost_jobs, .print = print_max_lost_jobs },
     [ROW(MAX_DUPLICATE_JOBS)] = { "max-duplicate-jobs", "N", "fail if more of its jobs end twice",
-                                  VALUE_OTHER, OWN(max_duplicate_jobs), .heading = HEADING_APP,
-                                  .read = read_max_duplicate_jobs,
+                                  VALUE_OTHER, SETUP_MEMBER(max_duplicate_jobs),
+                                  .heading = HEADING_APP, .read = read_max_duplicate_jobs,
                                   .print = print_max_duplicate_jobs },
     [ROW(JOB_TIMEOUT)] = { "job-timeout", "DUR",
                            "how long to wait for its open jobs after it has recovered", VALUE_TIMER,
-                           OWN(job_timeout_us), .heading = HEADING_APP },
-    { .word = NULL },
+                           SETUP_MEMBER(job_timeout_us), .heading = HEADING_APP },
+    { .name = NULL },
 };
 
 /* ---- defaults ---- */
 
-static void add_patience_default(struct text *out) {
-    const struct trace_header usual = { .subject = &subject_system,
-                                        .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
+static void add_wait_timeout_default(struct text *out) {
+    const struct trace_header typical = { .subject = &subject_system,
+                                          .elect.timers.vote_timeout_us = SYSTEM_FAILOVER_US };
     text_addf(out, ": %s where `failover` is %s; it grows with that",
-              short_duration(header_patience_us(&usual)).data,
+              short_duration(header_wait_timeout_us(&typical)).data,
               short_duration(SYSTEM_FAILOVER_US).data);
 }
 
@@ -250,8 +257,8 @@ static void add_default(enum setting setting, bool is_replaced, struct text *out
     case SETTING_IDLE:
         text_add(out, ": learnt from the gaps between its first lines");
         break;
-    case SETTING_PATIENCE:
-        add_patience_default(out);
+    case SETTING_WAIT_TIMEOUT:
+        add_wait_timeout_default(out);
         break;
     case SETTING_TIMEOUTS:
         /* The only other value is itself called "default". */
@@ -292,19 +299,19 @@ static void leave_out_unknown_app(struct settings *settings) {
 
 const struct subject_settings system_settings = {
     .rows = rows,
-    .lacks = SETTINGS_OF_SERVICES,
+    .excluded = SETTINGS_OF_SERVICES,
     .usage = "real systems: -- NAME, or --state COMMAND -- START (ringleader help systems)",
     .add_default = add_default,
-    .of_run = leave_out_unknown_app,
+    .adjust_from_header = leave_out_unknown_app,
 };
 
 const struct subject_settings service_settings = {
     .rows = rows,
-    .lacks = SETTING_BIT(STATE) | SETTING_BIT(OUTSIDE_CLIENT) | SETTING_BIT(LOOKUP) |
-             SETTING_BIT(MAX_STALE) | SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) |
-             SETTINGS_OF_SHAPE | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS,
-    .shares = SETTING_BIT(LEASE),
+    .excluded = SETTING_BIT(STATE) | SETTING_BIT(EXTERNAL_CLIENT) | SETTING_BIT(LOOKUP) |
+                SETTING_BIT(MAX_STALE) | SETTING_BIT(VOTERS) | SETTING_BIT(SWITCHOVER_FIRST) |
+                SETTINGS_OF_SHAPE | SETTINGS_OF_APPS | SETTINGS_OF_APP_JOBS,
+    .included = SETTING_BIT(LEASE),
     .usage =
         "a service with a lock: --store STORE --works REGEX -- SERVICE (ringleader help locks)",
-    .of_run = restore_service_settings,
+    .adjust_from_header = restore_service_settings,
 };

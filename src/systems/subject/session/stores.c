@@ -22,15 +22,15 @@
 #include "systems/subject/trace/setup.h"
 #include "systems/workload/patterns.h"
 
-const char *const stores_usual[] = { "redis",   "etcd",      "zookeeper",  "postgres",
-                                     "mariadb", "memcached", "kubernetes", NULL };
-enum { USUAL_STORES = COUNT_OF(stores_usual) - 1 };
+const char *const stores_common[] = { "redis",   "etcd",      "zookeeper",  "postgres",
+                                      "mariadb", "memcached", "kubernetes", NULL };
+enum { COMMON_STORES = COUNT_OF(stores_common) - 1 };
 
 /* ---- which store ---- */
 
-static void add_usual_stores(struct text *out) {
-    for (size_t i = 0; i < USUAL_STORES; i++)
-        text_addf(out, "%s, ", stores_usual[i]);
+static void add_common_stores(struct text *out) {
+    for (size_t i = 0; i < COMMON_STORES; i++)
+        text_addf(out, "%s, ", stores_common[i]);
     text_add(out, "any of `ringleader list systems`, or a system's file. For a program that elects "
                   "over its own sockets, leave --store out");
 }
@@ -48,19 +48,19 @@ static const struct builtin *find_builtin(const char *word) {
     return store_find(word) != NULL ? store_find(word) : system_find(word);
 }
 
-enum err stores_find(const char *command, struct system_file *out, struct err_info *info) {
+enum err stores_find(const char *command, struct adapter_file *out, struct err_info *info) {
     struct text word = text_local(64);
     text_add_n(&word, command, strcspn(command, " "));
 
     if (find_builtin(word.data) != NULL) {
-        system_file_take(find_builtin(word.data), command, out);
+        adapter_file_from_builtin(find_builtin(word.data), command, out);
         return ERR_NONE;
     }
-    if (system_file_find(command, out))
+    if (adapter_file_find(command, out))
         return programs_find(command, info);
 
-    struct text text = text_in(info->text, sizeof info->text);
-    const char *meant = text_nearest(word.data, stores_usual, USUAL_STORES);
+    struct text text = text_init(info->text, sizeof info->text);
+    const char *suggestion = text_closest_match(word.data, stores_common, COMMON_STORES);
     if (strstr(word.data, "://") != NULL)
         text_add(&text, "--store takes no address, since ringleader starts a store of its own");
     else if (strchr(word.data, '/') != NULL)
@@ -68,10 +68,10 @@ enum err stores_find(const char *command, struct system_file *out, struct err_in
     else
         text_addf(&text, "--store: unknown store `%s`", word.data);
 
-    if (meant != NULL)
-        text_addf(&text, "; did you mean `%s`?", meant);
-    text_add(&text, meant != NULL ? " There are " : ". There are ");
-    add_usual_stores(&text);
+    if (suggestion != NULL)
+        text_addf(&text, "; did you mean `%s`?", suggestion);
+    text_add(&text, suggestion != NULL ? " There are " : ". There are ");
+    add_common_stores(&text);
     return ERR_USAGE;
 }
 
@@ -91,32 +91,33 @@ static bool allows(const char *list, long count) {
 }
 
 /* Sets the number of the store's nodes, or checks the one that was given. */
-static enum err count_store_nodes(const struct system_file *file, struct programs *programs,
+static enum err count_store_nodes(const struct adapter_file *file, struct programs *programs,
                                   struct err_info *info) {
     struct system_setup *setup = programs_setup(programs);
-    const struct head_value title = system_file_value(file, "system");
-    const struct head_value least = system_file_value(file, "nodes");
-    struct head_value list = system_file_value(file, "store-nodes");
+    const struct metadata_value title = adapter_file_value(file, "system");
+    const struct metadata_value minimum = adapter_file_value(file, "nodes");
+    struct metadata_value list = adapter_file_value(file, "store-nodes");
     if (list.data[0] == '\0')
         text_format(list.data, sizeof list.data, "%.8s+",
-                    least.data[0] != '\0' ? least.data : TEXT_OF(SYSTEM_NODES));
+                    minimum.data[0] != '\0' ? minimum.data : STRINGIFY(SYSTEM_NODES));
 
     if (setup->assignment.proxy_port != 0)
         return err_describe(
             info, ERR_USAGE,
             "--config: a store cannot have a proxy node, so it takes no haproxy.cfg");
 
-    const long usual = strtol(list.data, NULL, 10);
-    if (usual < 1 || usual > NODES_MAX - NODES_MIN)
+    const long default_count = strtol(list.data, NULL, 10);
+    if (default_count < 1 || default_count > NODES_MAX - NODES_MIN)
         return err_describe(info, ERR_USAGE, "%s: a store has 1 to %d nodes, not `%.40s`",
                             title.data, NODES_MAX - NODES_MIN, list.data);
     if (setup->store_nodes == 0)
-        setup->store_nodes = setup->assignment.nodes > 0 ? setup->assignment.nodes : (uint8_t)usual;
+        setup->store_nodes =
+            setup->assignment.nodes > 0 ? setup->assignment.nodes : (uint8_t)default_count;
     if (allows(list.data, setup->store_nodes))
         return ERR_NONE;
 
     const bool is_postgres = file->builtin != NULL && text_equal(file->builtin->name, "postgres");
-    struct text text = text_in(info->text, sizeof info->text);
+    struct text text = text_init(info->text, sizeof info->text);
     text_addf(&text, "--store-nodes %u: the number of this store's nodes must be ",
               setup->store_nodes);
     for (const char *at = list.data; *at != '\0'; at++)
@@ -150,9 +151,9 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
     const struct programs *programs = &settings->programs;
 
     if (programs_setup(programs)->store[0] == '\0') {
-        struct text text = text_in(info->text, sizeof info->text);
+        struct text text = text_init(info->text, sizeof info->text);
         text_add(&text, "say where the service takes its lock, with --store: ");
-        add_usual_stores(&text);
+        add_common_stores(&text);
         return ERR_USAGE;
     }
 
@@ -166,23 +167,23 @@ enum err stores_check_options(struct settings *settings, struct err_info *info) 
 }
 
 /* Turns --names into a list, so that the nodes of the store keep their letters. */
-static void name_only_copies(struct settings *settings) {
+static void name_only_instances(struct settings *settings) {
     struct text list = text_local(NODE_NAMES_BYTES);
     node_names_add(settings->programs.names, set_all(settings->nodes), ",", &list);
     text_copy(settings->programs.names, sizeof settings->programs.names, list.data);
 }
 
-uint8_t stores_count_copies(const struct settings *settings) {
-    const int named = node_names_listed(settings->programs.names);
+uint8_t stores_count_instances(const struct settings *settings) {
+    const int named = node_names_list_length(settings->programs.names);
     if (settings_have(settings, SETTING_NODES))
         return settings->nodes;
-    return named > 0 ? (uint8_t)named : SERVICE_COPIES;
+    return named > 0 ? (uint8_t)named : SERVICE_INSTANCES;
 }
 
-enum err stores_add_nodes(const struct system_file *file, struct settings *settings,
+enum err stores_add_nodes(const struct adapter_file *file, struct settings *settings,
                           struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
-    settings->nodes = stores_count_copies(settings);
+    settings->nodes = stores_count_instances(settings);
 
     const enum err err = count_store_nodes(file, &settings->programs, info);
     if (err != ERR_NONE)
@@ -194,7 +195,7 @@ enum err stores_add_nodes(const struct system_file *file, struct settings *setti
                             NODES_MAX, NODES_MAX - setup->store_nodes);
 
     if (settings->programs.names[0] != '\0')
-        name_only_copies(settings);
+        name_only_instances(settings);
     settings->nodes += setup->store_nodes;
     return ERR_NONE;
 }
@@ -203,8 +204,8 @@ enum err stores_add_nodes(const struct system_file *file, struct settings *setti
 
 void stores_describe(const char *name, struct text *version, struct text *install,
                      struct text *variables) {
-    struct system_file file;
-    system_file_take(find_builtin(name), name, &file);
-    system_file_describe(&file, version, install);
+    struct adapter_file file;
+    adapter_file_from_builtin(find_builtin(name), name, &file);
+    adapter_file_describe(&file, version, install);
     system_access_add_names(&file, variables);
 }

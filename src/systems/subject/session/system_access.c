@@ -26,16 +26,16 @@ static bool has_name_of(const char *list, const char *variable) {
 }
 
 /* Adds those variables of all lines "# KEY: ..." whose names the list does not have yet. */
-static void add_variables(const struct system_file *file, const char *key, struct text *list) {
-    const char *head = file->head;
-    while (!list->cut) {
+static void add_variables(const struct adapter_file *file, const char *key, struct text *list) {
+    const char *metadata = file->metadata;
+    while (!list->truncated) {
         struct text line = text_local(SYSTEM_VARIABLES_BYTES);
-        if (!system_file_next_value(&head, key, &line))
+        if (!adapter_file_next_value(&metadata, key, &line))
             return;
 
-        list->cut |= line.cut;
+        list->truncated |= line.truncated;
         const char *at = line.data + strspn(line.data, " ");
-        while (variable_length(at) > 0 && !list->cut) {
+        while (variable_length(at) > 0 && !list->truncated) {
             if (!has_name_of(list->data, at)) {
                 text_add_n(list, at, variable_length(at));
                 text_add_char(list, ' ');
@@ -47,9 +47,9 @@ static void add_variables(const struct system_file *file, const char *key, struc
     }
 }
 
-enum err system_access_configure(const struct system_file *file, const struct trace_header *header,
+enum err system_access_configure(const struct adapter_file *file, const struct trace_header *header,
                                  struct system_config *out, struct err_info *info) {
-    struct text list = text_in(out->variables, sizeof out->variables);
+    struct text list = text_init(out->variables, sizeof out->variables);
     text_copy(out->store_name, sizeof out->store_name,
               file->builtin != NULL ? file->builtin->name : "");
 
@@ -60,13 +60,13 @@ enum err system_access_configure(const struct system_file *file, const struct tr
         add_variables(file, "cluster-variables", &list);
     add_variables(file, "variables", &list);
 
-    if (list.cut)
+    if (list.truncated)
         return err_describe(info, ERR_USAGE, "the system's variables are longer than %d bytes",
                             SYSTEM_VARIABLES_BYTES - 1);
     return ERR_NONE;
 }
 
-void system_access_add_names(const struct system_file *file, struct text *out) {
+void system_access_add_names(const struct adapter_file *file, struct text *out) {
     struct text list = text_local(SYSTEM_VARIABLES_BYTES);
     add_variables(file, "variables", &list);
 

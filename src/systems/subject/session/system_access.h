@@ -9,7 +9,7 @@
 #include "systems/subject/session/adapter_file.h"
 
 /* Fills in `store_name` and `variables` of *out.  ERR_USAGE: the variables are too long. */
-enum err system_access_configure(const struct system_file *file, const struct trace_header *header,
+enum err system_access_configure(const struct adapter_file *file, const struct trace_header *header,
                                  struct system_config *out, struct err_info *info);
 /* Adds the names in "# variables:", with blanks between them. */
-void system_access_add_names(const struct system_file *file, struct text *out);
+void system_access_add_names(const struct adapter_file *file, struct text *out);

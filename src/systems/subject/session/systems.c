@@ -47,23 +47,23 @@
 #define SLOW_FAILOVER_US (10 * US_PER_S)
 #define COST_MAX 1000000
 
-#define TRY_NS (15 * NS_PER_S) /* for a verb that runs without a cluster */
+#define PROBE_TIMEOUT_NS (15 * NS_PER_S) /* for a verb that runs without a cluster */
 
-bool systems_meant(const struct programs *programs) {
-    struct system_file file;
+bool systems_match(const struct programs *programs) {
+    struct adapter_file file;
     return programs_are_service(programs) || programs_print_work(programs) ||
            (programs->command[0] != '\0' && (programs_setup(programs)->state[0] != '\0' ||
-                                             system_file_find(programs->command, &file)));
+                                             adapter_file_find(programs->command, &file)));
 }
 
 void systems_describe(const char *name, struct text *version, struct text *install) {
-    struct system_file file;
-    system_file_take(system_find(name), name, &file);
-    system_file_describe(&file, version, install);
+    struct adapter_file file;
+    adapter_file_from_builtin(system_find(name), name, &file);
+    adapter_file_describe(&file, version, install);
 }
 
 enum err systems_subclass(const struct builtin *system, const char **out, struct err_info *info) {
-    return system_file_text(system, "new", out, info);
+    return adapter_file_verb_output(system, "new", out, info);
 }
 
 /* Returns as much of the run's header as the settings have while they are being completed. */
@@ -76,26 +76,26 @@ static struct trace_header header_of(const struct settings *settings) {
 
 /* Finds and loads the file of the system, or of a service's store.  If there is none, its head is
  * empty. */
-static enum err load_file(const struct programs *programs, uint8_t first_node,
-                          struct system_file *out, struct err_info *info) {
+static enum err load_adapter(const struct programs *programs, uint8_t first_node,
+                             struct adapter_file *out, struct err_info *info) {
     const bool is_service = programs_are_service(programs);
-    (void)system_file_find(programs->command, out);
+    (void)adapter_file_find(programs->command, out);
 
-    enum err err = programs_refuse_untrusted(programs->command, info);
+    enum err err = programs_reject_untrusted(programs->command, info);
     if (err == ERR_NONE && (is_service || out->builtin == NULL))
         err = programs_find(programs->command, info);
     if (err == ERR_NONE && is_service)
         err = stores_find(programs_setup(programs)->store, out, info);
-    return err == ERR_NONE ? system_file_load(out, programs, first_node, info) : err;
+    return err == ERR_NONE ? adapter_file_load(out, programs, first_node, info) : err;
 }
 
 /* ---- has it a client? ------------------------------------------------------------------- */
 
 /* Does the text of the user's file show that it handles `write` or `read`?  This only saves asking
  * it.  It looks for the usual ways in which a script names a verb. */
-static bool names_client_verbs(const struct system_file *file) {
-    static const char *const signs[] = { "\"write\"", "'write'", " write)", "def write(",
-                                         "\"read\"",  "'read'",  " read)",  "def read(" };
+static bool names_client_verbs(const struct adapter_file *file) {
+    static const char *const markers[] = { "\"write\"", "'write'", " write)", "def write(",
+                                           "\"read\"",  "'read'",  " read)",  "def read(" };
     char line[1024];
     bool found = false;
     FILE *text = fopen(file->path, "re");
@@ -104,8 +104,8 @@ static bool names_client_verbs(const struct system_file *file) {
 
     while (!found && fgets(line, sizeof line, text) != NULL) {
         const bool is_comment = line[strspn(line, " \t")] == '#';
-        for (size_t i = 0; i < COUNT_OF(signs) && !is_comment; i++)
-            found |= strstr(line, signs[i]) != NULL;
+        for (size_t i = 0; i < COUNT_OF(markers) && !is_comment; i++)
+            found |= strstr(line, markers[i]) != NULL;
     }
 
     fclose(text);
@@ -115,16 +115,16 @@ static bool names_client_verbs(const struct system_file *file) {
 /* Does the file answer `write` and `read` exactly as it answers a verb that does not exist?  A
  * client that merely fails, as it must without a cluster, answers differently.  The calls run in a
  * sandbox, since a client must not reach a service of the machine.  In doubt the answer is no. */
-static bool ignores_client_verbs(const struct system_file *file, const struct settings *settings) {
-    struct system_config config = { .needs_root = system_verbs_need_root(file),
-                                    .is_users_file = true };
+static bool ignores_client_verbs(const struct adapter_file *file, const struct settings *settings) {
+    struct system_config config = { .needs_root = adapter_verbs_need_root(file),
+                                    .is_user_adapter = true };
     char call[PROGRAM_COMMAND_BYTES];
     struct err_info info;
-    if (system_file_call(file, "\"$1\"", call, &info) != ERR_NONE)
+    if (adapter_file_format_command(file, "\"$1\"", call, &info) != ERR_NONE)
         return false;
 
     /* An error message may repeat the verb, so the three are removed from what is compared. */
-    struct text script = text_in(config.command[JOB_START], sizeof config.command[JOB_START]);
+    struct text script = text_init(config.command[JOB_START], sizeof config.command[JOB_START]);
     text_add(&script, "answer() { { (");
     text_add(&script, call);
     text_add(&script,
@@ -132,29 +132,29 @@ static bool ignores_client_verbs(const struct system_file *file, const struct se
              "usual=$(answer nosuchverb)\n"
              "[ \"$(answer write)\" = \"$usual\" ] && [ \"$(answer read)\" = \"$usual\" ]");
 
-    struct text path = text_in(config.path, sizeof config.path);
-    system_file_add_path(file, &path);
+    struct text path = text_init(config.path, sizeof config.path);
+    adapter_file_add_path(file, &path);
     const struct trace_header header = header_of(settings);
 
     struct wait_handle waiting =
-        waiting_begin("the system's file to show whether it has a client", TRY_NS / 1000);
-    const struct probe_options trial = { .node = set_first(header_system_nodes(&header)),
-                                         .limit_ns = TRY_NS };
+        waiting_begin("the system's file to show whether it has a client", PROBE_TIMEOUT_NS / 1000);
+    const struct probe_options options = { .node = set_first(header_system_nodes(&header)),
+                                           .timeout_ns = PROBE_TIMEOUT_NS };
     const bool ignores =
-        !script.cut && system_try(&header, &config, &trial, &programs_launcher) == 0;
+        !script.truncated && probe_run_command(&header, &config, &options, &programs_launcher) == 0;
     waiting_end(&waiting);
     return ignores;
 }
 
 /* Will something write to the system?  --client decides, then the line "# client:" of its file, and
  * then whether that file knows the verbs of a client. */
-static bool has_client(const struct system_file *file, const struct settings *settings) {
-    const char *given = system_setup(settings)->client;
-    const struct head_value stated = system_file_value(file, "client");
-    if (given[0] != '\0' || file->head[0] == '\0')
-        return given[0] != '\0' && !text_equal(given, "none");
-    if (stated.data[0] != '\0')
-        return !text_equal(stated.data, "none");
+static bool has_client(const struct adapter_file *file, const struct settings *settings) {
+    const char *user_command = system_setup(settings)->client;
+    const struct metadata_value declared_client = adapter_file_value(file, "client");
+    if (user_command[0] != '\0' || file->metadata[0] == '\0')
+        return user_command[0] != '\0' && !text_equal(user_command, "none");
+    if (declared_client.data[0] != '\0')
+        return !text_equal(declared_client.data, "none");
 
     return file->is_class || names_client_verbs(file) || !ignores_client_verbs(file, settings);
 }
@@ -162,59 +162,60 @@ static bool has_client(const struct system_file *file, const struct settings *se
 /* Sets *out to whether the clients do what this setting, whose value is yes or no, is about.  The
  * user decides, or else the line of that name in the file.  But the file cannot know whether the
  * command of --client has the verb `lookup`. */
-static enum err choose_for_clients(const struct system_file *file, const struct settings *settings,
-                                   enum setting setting, bool *out, struct err_info *info) {
-    const bool is_files_client = system_setup(settings)->client[0] == '\0';
-    struct settings own = { .given = 0 };
-    const enum err err = system_file_default(file, setting, false, &own, info);
+static enum err choose_client_option(const struct adapter_file *file,
+                                     const struct settings *settings, enum setting setting,
+                                     bool *out, struct err_info *info) {
+    const bool is_adapter_client = system_setup(settings)->client[0] == '\0';
+    struct settings declared = { .specified = 0 };
+    const enum err err = adapter_file_apply_default(file, setting, false, &declared, info);
     if (err != ERR_NONE)
         return err;
 
-    const bool is_given = settings_have(settings, setting);
-    const struct programs *chosen = is_given ? &settings->programs : &own.programs;
-    const bool file_decides = is_files_client || (setting == SETTING_OUTSIDE_CLIENT &&
-                                                  system_setup(settings)->has_users_client);
-    *out = (is_given || file_decides) &&
+    const bool is_specified = settings_have(settings, setting);
+    const struct programs *chosen = is_specified ? &settings->programs : &declared.programs;
+    const bool adapter_decides = is_adapter_client || (setting == SETTING_EXTERNAL_CLIENT &&
+                                                       system_setup(settings)->has_custom_client);
+    *out = (is_specified || adapter_decides) &&
            text_equal(setting == SETTING_LOOKUP ? programs_setup(chosen)->lookup
-                                                : programs_setup(chosen)->outside_client,
+                                                : programs_setup(chosen)->external_client,
                       "yes");
-    if (*out && is_files_client && file->builtin != NULL && !settings_have(&own, setting))
+    if (*out && is_adapter_client && file->builtin != NULL && !settings_have(&declared, setting))
         return err_describe(info, ERR_USAGE, "`%s yes`: the client for %s cannot do that",
-                            setting_word(setting), system_file_value(file, "system").data);
+                            setting_name(setting), adapter_file_value(file, "system").data);
 
     return ERR_NONE;
 }
 
 /* Leaves *out_us as it is if the file has no such line. */
-static enum err read_duration(const struct system_file *file, const char *key, int64_t *out_us,
+static enum err read_duration(const struct adapter_file *file, const char *key, int64_t *out_us,
                               struct err_info *info) {
-    const struct head_value value = system_file_value(file, key);
+    const struct metadata_value value = adapter_file_value(file, key);
     if (value.data[0] == '\0' || text_parse_duration(value.data, strlen(value.data), out_us))
         return ERR_NONE;
 
     return err_describe(info, ERR_USAGE, "%s: `# %s: %s`: expected " DURATION_SYNTAX,
-                        system_file_value(file, "system").data, key, value.data);
+                        adapter_file_value(file, "system").data, key, value.data);
 }
 
 /* Notes whose client writes, and what the file says of its own. */
-static enum err identify_client(const struct system_file *file, struct system_setup *setup,
+static enum err identify_client(const struct adapter_file *file, struct system_setup *setup,
                                 struct err_info *info) {
-    setup->has_users_client = setup->has_clients && setup->client[0] != '\0';
-    if (!setup->has_clients || setup->has_users_client)
+    setup->has_custom_client = setup->has_clients && setup->client[0] != '\0';
+    if (!setup->has_clients || setup->has_custom_client)
         return ERR_NONE;
 
-    const struct head_value name = system_file_value(file, "client");
+    const struct metadata_value name = adapter_file_value(file, "client");
     text_copy(setup->driver, sizeof setup->driver, text_equal(name.data, "yes") ? "" : name.data);
-    setup->stores_nothing = text_equal(system_file_value(file, "stores-data").data, "no");
+    setup->stores_nothing = text_equal(adapter_file_value(file, "stores-data").data, "no");
     return read_duration(file, "client-timeout", &setup->driver_timeout_us, info);
 }
 
 /* Fills in which clients the run has, and checks that they can do what the settings ask for. */
-static enum err choose_clients(const struct system_file *file, struct settings *settings,
+static enum err choose_clients(const struct adapter_file *file, struct settings *settings,
                                struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
     setup->has_clients = has_client(file, settings);
-    if (setup->max_lost.is_given && !setup->has_clients)
+    if (setup->max_lost.is_specified && !setup->has_clients)
         return err_describe(info, ERR_USAGE,
                             "--max-lost needs a %s with a client, and nobody writes in this run",
                             programs_are_service(&settings->programs) ? "store" : "system");
@@ -223,20 +224,20 @@ static enum err choose_clients(const struct system_file *file, struct settings *
     if (err != ERR_NONE || programs_are_service(&settings->programs))
         return err;
 
-    setup->compares_members = setup->has_clients && !setup->has_users_client &&
+    setup->compares_members = setup->has_clients && !setup->has_custom_client &&
                               !setup->stores_nothing &&
-                              text_equal(system_file_value(file, "replica").data, "yes");
-    err = choose_for_clients(file, settings, SETTING_OUTSIDE_CLIENT, &setup->has_outside_client,
-                             info);
+                              text_equal(adapter_file_value(file, "replica").data, "yes");
+    err = choose_client_option(file, settings, SETTING_EXTERNAL_CLIENT, &setup->has_external_client,
+                               info);
     if (err == ERR_NONE)
-        err = choose_for_clients(file, settings, SETTING_LOOKUP, &setup->has_lookups, info);
+        err = choose_client_option(file, settings, SETTING_LOOKUP, &setup->has_lookups, info);
     if (err != ERR_NONE)
         return err;
 
-    if (!setup->has_clients && (setup->has_outside_client || setup->has_lookups))
+    if (!setup->has_clients && (setup->has_external_client || setup->has_lookups))
         return err_describe(
             info, ERR_USAGE, "`%s yes` needs a client: give --client COMMAND",
-            setting_word(setup->has_lookups ? SETTING_LOOKUP : SETTING_OUTSIDE_CLIENT));
+            setting_name(setup->has_lookups ? SETTING_LOOKUP : SETTING_EXTERNAL_CLIENT));
     if (setup->max_stale_us > 0 && !setup->has_lookups)
         return err_describe(info, ERR_USAGE,
                             "`max-stale` needs clients that read: the verb `lookup`, and --set "
@@ -282,7 +283,7 @@ static enum err check_job_limits(const struct system_setup *setup, struct err_in
         (!setup->has_app || setup->begins[0] == '\0'))
         return err_describe(
             info, ERR_USAGE, "`%s` needs --app, with --begins and --ends",
-            setting_word(setup->job_timeout_us > 0 ? SETTING_JOB_TIMEOUT : SETTING_MAX_LOST_JOBS));
+            setting_name(setup->job_timeout_us > 0 ? SETTING_JOB_TIMEOUT : SETTING_MAX_LOST_JOBS));
     if (setup->max_duplicate_jobs > 0 && (!setup->has_app || !setup->groups.has_job))
         return err_describe(info, ERR_USAGE,
                             "`max-duplicate-jobs` needs --app, and a pattern with a group `job`");
@@ -292,12 +293,12 @@ static enum err check_job_limits(const struct system_setup *setup, struct err_in
 /* Checks the options for one's own system whose nodes print their work. */
 static enum err choose_work(struct settings *settings, struct err_info *info) {
     struct system_setup *setup = system_setup(settings);
-    struct system_file file;
+    struct adapter_file file;
     if (!settings_have_command(settings) || settings->line[SETTING_PROGRAM] != 0)
         return err_describe(
             info, ERR_USAGE,
             "a pattern needs the command of your program, after --: ringleader ... -- ./server");
-    if (system_file_find(settings->programs.command, &file))
+    if (adapter_file_find(settings->programs.command, &file))
         return err_describe(info, ERR_USAGE,
                             "this system's file tells who leads, so a pattern is for your "
                             "application: give --app COMMAND (ringleader help applications)");
@@ -313,8 +314,8 @@ static enum err choose_work(struct settings *settings, struct err_info *info) {
 }
 
 static enum err check_host_names(const char *names, struct err_info *info) {
-    static const char *const taken[] = { "localhost", "store", APP_NAME, OUTSIDE_NAME };
-    for (uint8_t node = 0; node < node_names_listed(names); node++) {
+    static const char *const taken[] = { "localhost", "store", APP_NAME, EXTERNAL_CLIENT_NAME };
+    for (uint8_t node = 0; node < node_names_list_length(names); node++) {
         for (size_t i = 0; i < COUNT_OF(taken); i++) {
             if (text_equal(node_names_at(names, node).data, taken[i]))
                 return err_describe(info, ERR_USAGE, "--names: `%s` is the name of another host",
@@ -347,16 +348,16 @@ static enum err check_commands(struct settings *settings, struct err_info *info)
     return err;
 }
 
-static void read_detector(const struct system_file *file, struct failure_detector *out) {
-    text_copy(out->name, sizeof out->name, system_file_value(file, "detector").data);
-    text_copy(out->setting, sizeof out->setting, system_file_value(file, "detector-timeout").data);
+static void read_detector(const struct adapter_file *file, struct failure_detector *out) {
+    text_copy(out->name, sizeof out->name, adapter_file_value(file, "detector").data);
+    text_copy(out->setting, sizeof out->setting, adapter_file_value(file, "detector-timeout").data);
 }
 
 /* Reads how the system elects, which decides the scenarios that fit it. */
-static enum err read_election(const struct system_file *file, struct system_setup *setup,
+static enum err read_election(const struct adapter_file *file, struct system_setup *setup,
                               struct err_info *info) {
-    const struct head_value quorum = system_file_value(file, "quorum");
-    setup->preempts = text_equal(system_file_value(file, "preempts").data, "yes");
+    const struct metadata_value quorum = adapter_file_value(file, "quorum");
+    setup->preempts = text_equal(adapter_file_value(file, "preempts").data, "yes");
     if (quorum.data[0] == '\0' || text_equal(quorum.data, "majority"))
         setup->quorum = SYSTEM_QUORUM_MAJORITY;
     else if (text_equal(quorum.data, "store"))
@@ -365,14 +366,14 @@ static enum err read_election(const struct system_file *file, struct system_setu
         setup->quorum = SYSTEM_QUORUM_NONE;
     else
         return err_describe(info, ERR_USAGE, "%s: `# quorum: %s`: expected majority, store or none",
-                            system_file_value(file, "system").data, quorum.data);
+                            adapter_file_value(file, "system").data, quorum.data);
 
     return ERR_NONE;
 }
 
-static enum err read_cost(const struct system_file *file, struct resources *out,
+static enum err read_cost(const struct adapter_file *file, struct resources *out,
                           struct err_info *info) {
-    const struct head_value value = system_file_value(file, "cost");
+    const struct metadata_value value = adapter_file_value(file, "cost");
     int64_t *const numbers[] = { &out->millicores, &out->memory_mib, &out->disk_mib };
     const char *at = value.data;
     bool is_valid = true;
@@ -391,57 +392,58 @@ static enum err read_cost(const struct system_file *file, struct resources *out,
     return err_describe(info, ERR_USAGE,
                         "%s: `# cost: %s`: expected three numbers from 1 to %d: the millicores, "
                         "MiB of memory and MiB of disk of one node",
-                        system_file_value(file, "system").data, value.data, COST_MAX);
+                        adapter_file_value(file, "system").data, value.data, COST_MAX);
 }
 
 /* Decides on the timeouts, and reads what the file says for them into *own. */
-static enum err read_defaults(const struct system_file *file, struct system_setup *setup,
-                              struct settings *own, struct err_info *info) {
+static enum err read_defaults(const struct adapter_file *file, struct system_setup *setup,
+                              struct settings *declared, struct err_info *info) {
     static const enum setting defaults[] = { SETTING_FAILOVER, SETTING_OVERLAP, SETTING_VOTERS,
                                              SETTING_LEADERS };
 
     /* With the line "# timeouts: default", a file says that it shortens nothing. */
-    const bool can_shorten = !text_equal(system_file_value(file, "timeouts").data, "default");
+    const bool can_shorten = !text_equal(adapter_file_value(file, "timeouts").data, "default");
     const bool has_default_timeouts = !can_shorten || !text_equal(setup->timeouts, "short");
     text_copy(setup->timeouts, sizeof setup->timeouts, has_default_timeouts ? "default" : "short");
 
     enum err err = read_duration(file, "failover-retry", &setup->retry_us, info);
     if (err == ERR_NONE)
         err = read_cost(file, &setup->node_cost, info);
-    system_setup(own)->failover_us = SYSTEM_FAILOVER_US;
+    system_setup(declared)->failover_us = SYSTEM_FAILOVER_US;
     for (size_t i = 0; err == ERR_NONE && i < COUNT_OF(defaults); i++)
-        err = system_file_default(file, defaults[i], has_default_timeouts, own, info);
+        err = adapter_file_apply_default(file, defaults[i], has_default_timeouts, declared, info);
 
     read_detector(file, &setup->detector);
     setup->has_slow_timeouts = can_shorten && has_default_timeouts &&
                                !setup_has_server_config(setup) &&
-                               system_setup(own)->failover_us > SLOW_FAILOVER_US;
+                               system_setup(declared)->failover_us > SLOW_FAILOVER_US;
     return err;
 }
 
-/* Fills in what the user has not given.  `own` is what the file says. */
-static void take_defaults(struct programs *programs, struct programs own) {
+/* Fills in what the user has not given.  `declared` is what the file says. */
+static void apply_defaults(struct programs *programs, struct programs declared) {
     struct system_setup *setup = programs_setup(programs);
-    int64_t failover_us = programs_setup(&own)->failover_us;
-    const bool counts_stated = !programs_are_service(programs) || setup->store_nodes > 1;
-    setup->stated_failover_us = counts_stated && setup->failover_us == 0 ? failover_us : 0;
+    int64_t failover_us = programs_setup(&declared)->failover_us;
+    const bool counts_declared = !programs_are_service(programs) || setup->store_nodes > 1;
+    setup->declared_failover_us = counts_declared && setup->failover_us == 0 ? failover_us : 0;
 
     if (programs_are_service(programs)) {
         /* A store of several nodes adds its own failover to that of the service. */
         failover_us = (setup->lease_us > 0 ? setup->lease_us : SERVICE_LEASE_US) +
                       (setup->store_nodes > 1 ? failover_us : 0);
         setup->retry_us = setup->store_nodes > 1 ? setup->retry_us : 0;
-        setup->store_has_many_leaders = programs_have_many_leaders(&own);
+        setup->store_has_many_leaders = programs_have_many_leaders(&declared);
     } else if (set_is_empty(programs->voters)) {
-        programs->voters = own.voters;
+        programs->voters = declared.voters;
     }
 
-    setup->given_patience_us = programs->patience_us;
+    setup->configured_wait_timeout_us = programs->wait_timeout_us;
     if (setup->failover_us == 0)
         setup->failover_us = failover_us + 2 * setup->every_us;
     setup->failover_us = time_max(setup->failover_us, setup->lease_us);
     if (programs->overlap_us == 0)
-        programs->overlap_us = programs_print_work(programs) ? WORK_OVERLAP_US : own.overlap_us;
+        programs->overlap_us =
+            programs_print_work(programs) ? WORK_OVERLAP_US : declared.overlap_us;
 
     /* With clients there is no default overlap, and 0 tells the monitor not to limit it. */
     if (programs->overlap_us == 0 && !setup->has_clients)
@@ -449,49 +451,50 @@ static void take_defaults(struct programs *programs, struct programs own) {
 }
 
 /* Checks the options that follow the file's name, and asks it for its version. */
-static enum err check_file(const struct system_file *file, struct settings *settings,
-                           struct err_info *info) {
+static enum err check_adapter(const struct adapter_file *file, struct settings *settings,
+                              struct err_info *info) {
     const struct trace_header header = header_of(settings);
     const struct node_set nodes = header_system_nodes(&header);
     enum err err = scoped_options_check(file->options, nodes, info);
     /* A class keeps one value for each name.  What a script does with its words is not known. */
     if (err == ERR_NONE && file->is_class)
-        err = scoped_options_check_repeats(file->options, info);
+        err = scoped_options_check_duplicates(file->options, info);
     if (err == ERR_NONE)
         err = cluster_shape_assign_files(file, &header, settings, info);
 
     const struct node_set servers = set_minus(nodes, header.programs.kinds.declared[KIND_PROXY]);
-    return err == ERR_NONE ? system_file_version(file, servers, &settings->programs, info) : err;
+    return err == ERR_NONE ? adapter_file_query_version(file, servers, &settings->programs, info)
+                           : err;
 }
 
-enum err systems_complete(struct settings *settings, enum setting *blamed, struct err_info *info) {
+enum err systems_complete(struct settings *settings, enum setting *culprit, struct err_info *info) {
     struct programs *programs = &settings->programs;
-    struct settings own = { 0 };
-    struct system_file file;
+    struct settings declared = { 0 };
+    struct adapter_file file;
     enum err err = check_commands(settings, info);
     if (err == ERR_NONE)
-        err =
-            load_file(programs, programs_are_service(programs) ? stores_count_copies(settings) : 0,
-                      &file, info);
+        err = load_adapter(programs,
+                           programs_are_service(programs) ? stores_count_instances(settings) : 0,
+                           &file, info);
     if (err != ERR_NONE)
         return err;
 
-    system_file_warn_of_keys(&file);
-    programs->lacks_durable_terms =
-        text_equal(system_file_value(&file, "durable-terms").data, "no");
-    err = system_verbs_read(&file, programs, info);
+    adapter_file_warn_misspelled_keys(&file);
+    programs->has_volatile_terms =
+        text_equal(adapter_file_value(&file, "durable-terms").data, "no");
+    err = adapter_verbs_read(&file, programs, info);
     if (err == ERR_NONE)
         err = read_election(&file, system_setup(settings), info);
     if (err == ERR_NONE)
         err = cluster_shape_read_listed(&file, system_setup(settings), info);
     if (err == ERR_NONE)
-        err = read_defaults(&file, system_setup(settings), &own, info);
+        err = read_defaults(&file, system_setup(settings), &declared, info);
     if (err == ERR_NONE)
         err = programs_are_service(programs)
                   ? stores_add_nodes(&file, settings, info)
-                  : cluster_shape_complete(&file, settings, blamed, info);
-    if (err == ERR_NONE && file.head[0] != '\0')
-        err = check_file(&file, settings, info);
+                  : cluster_shape_complete(&file, settings, culprit, info);
+    if (err == ERR_NONE && file.metadata[0] != '\0')
+        err = check_adapter(&file, settings, info);
     if (err == ERR_NONE)
         err = choose_clients(&file, settings, info);
     if (err != ERR_NONE)
@@ -500,9 +503,9 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
     struct system_setup *setup = programs_setup(programs);
     const bool is_stated = programs_are_service(programs)
                                ? setup->lease_us > 0
-                               : system_file_value(&file, "failover").data[0] != '\0';
+                               : adapter_file_value(&file, "failover").data[0] != '\0';
     setup->is_failover_assumed = setup->failover_us == 0 && !is_stated;
-    take_defaults(programs, own.programs);
+    apply_defaults(programs, declared.programs);
     return ERR_NONE;
 }
 
@@ -512,35 +515,37 @@ enum err systems_complete(struct settings *settings, enum setting *blamed, struc
  * it cannot.  ERR_UNSUPPORTED: there is no answer. */
 static enum err check_on_node(const struct trace_header *header, const struct system_config *config,
                               uint8_t node, struct err_info *info) {
-    struct text why = text_local(sizeof info->text);
-    const struct probe_options trial = { .node = node, .limit_ns = TRY_NS, .last_line = &why };
-    const int status = system_try(header, config, &trial, &programs_launcher);
+    struct text reason = text_local(sizeof info->text);
+    const struct probe_options options = { .node = node,
+                                           .timeout_ns = PROBE_TIMEOUT_NS,
+                                           .last_line = &reason };
+    const int status = probe_run_command(header, config, &options, &programs_launcher);
     if (status < 0)
         return err_describe(info, ERR_UNSUPPORTED, "the options of %s cannot be checked here",
                             node_name(node));
     if (status == 0)
         return ERR_NONE;
 
-    return err_describe(info, ERR_USAGE, "the options of %s: %s", node_name(node), why.data);
+    return err_describe(info, ERR_USAGE, "the options of %s: %s", node_name(node), reason.data);
 }
 
 enum err systems_check_options(const struct trace_header *header, bool *are_checked,
                                struct err_info *info) {
-    struct system_file file;
+    struct adapter_file file;
     enum err err =
-        load_file(&header->programs, set_first(header_system_nodes(header)), &file, info);
+        load_adapter(&header->programs, set_first(header_system_nodes(header)), &file, info);
     *are_checked =
-        err == ERR_NONE && text_equal(system_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
+        err == ERR_NONE && text_equal(adapter_file_value(&file, VERB_CHECK_OPTIONS).data, "yes");
     if (!*are_checked)
         return err;
 
-    struct system_config config = { .needs_root = system_verbs_need_root(&file) };
-    struct text path = text_in(config.path, sizeof config.path);
-    system_file_add_path(&file, &path);
+    struct system_config config = { .needs_root = adapter_verbs_need_root(&file) };
+    struct text path = text_init(config.path, sizeof config.path);
+    adapter_file_add_path(&file, &path);
     text_copy(config.options, sizeof config.options, file.options);
     text_copy(config.config_files, sizeof config.config_files, file.config_files);
     config.assigns_config_files = file.is_class;
-    err = system_file_call(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
+    err = adapter_file_format_command(&file, VERB_CHECK_OPTIONS, config.command[JOB_START], info);
 
     for (uint8_t node = 0; err == ERR_NONE && node < header->elect.nodes; node++) {
         if (set_has(header_system_nodes(header), node))
@@ -561,30 +566,30 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
     const struct programs *programs = &header->programs;
     const struct system_setup *setup = programs_setup(programs);
     struct system_config config = { .ports = "" };
-    struct text path = text_in(config.path, sizeof config.path);
-    struct system_file file;
+    struct text path = text_init(config.path, sizeof config.path);
+    struct adapter_file file;
 
-    enum err err = load_file(programs, set_first(header_system_nodes(header)), &file, info);
+    enum err err = load_adapter(programs, set_first(header_system_nodes(header)), &file, info);
     if (err == ERR_NONE)
-        err = system_verbs_configure(&file, &config, info);
+        err = adapter_verbs_configure(&file, &config, info);
     if (err != ERR_NONE)
         return err;
 
     /* The user's command for each job; "" leaves the job to the file.  Without a file, the nodes'
      * command itself starts a member. */
-    const char *given[JOB_COUNT] = { file.head[0] != '\0' ? "" : programs->command,
-                                     setup->state,
-                                     setup->client,
-                                     setup->client,
-                                     setup->client,
-                                     "" };
+    const char *user_command[JOB_COUNT] = { file.metadata[0] != '\0' ? "" : programs->command,
+                                            setup->state,
+                                            setup->client,
+                                            setup->client,
+                                            setup->client,
+                                            "" };
 
-    system_file_add_path(&file, &path);
+    adapter_file_add_path(&file, &path);
     err = system_access_configure(&file, header, &config, info);
     text_copy(config.name, sizeof config.name, file.builtin != NULL ? file.builtin->name : "");
 
     /* The line "# ports: 6379=redis 7000=gossip" gives each port a label for its packets. */
-    text_copy(config.ports, sizeof config.ports, system_file_value(&file, "ports").data);
+    text_copy(config.ports, sizeof config.ports, adapter_file_value(&file, "ports").data);
 
     /* The jobs are in the order of `verbs`, so those before JOB_WRITE need no client.  The
      * user's client does several jobs, and is told which. */
@@ -594,11 +599,11 @@ enum err systems_open(const struct trace_header *header, struct cluster **out,
             (i == JOB_REPLICA && !setup->compares_members))
             continue;
 
-        config.is_users[i] = given[i][0] != '\0';
-        if (!config.is_users[i])
-            err = system_file_call(&file, verbs[i], config.command[i], info);
+        config.is_user_command[i] = user_command[i][0] != '\0';
+        if (!config.is_user_command[i])
+            err = adapter_file_format_command(&file, verbs[i], config.command[i], info);
         else
-            snprintf(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s", given[i],
+            snprintf(config.command[i], PROGRAM_COMMAND_BYTES, "%s %s", user_command[i],
                      i >= JOB_WRITE ? verbs[i] : "");
     }
 

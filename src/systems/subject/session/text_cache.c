@@ -39,16 +39,16 @@ static const char *add_locked(const char *key, const char *text) {
 
 const char *text_cache_find(const char *key) {
     ENSURE(pthread_mutex_lock(&lock) == 0);
-    const char *kept = find_locked(key);
+    const char *cached = find_locked(key);
     ENSURE(pthread_mutex_unlock(&lock) == 0);
-    return kept;
+    return cached;
 }
 
 const char *text_cache_add(const char *key, const char *text) {
     ENSURE(pthread_mutex_lock(&lock) == 0);
-    const char *kept = find_locked(key);
-    if (kept == NULL)
-        kept = add_locked(key, text);
+    const char *cached = find_locked(key);
+    if (cached == NULL)
+        cached = add_locked(key, text);
     ENSURE(pthread_mutex_unlock(&lock) == 0);
-    return kept;
+    return cached;
 }

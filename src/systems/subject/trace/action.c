@@ -13,7 +13,7 @@
 struct action_names action_names(const char *list) {
     struct action_names names = { 0 };
     for (const char *at = list; *at != '\0' && names.count < ACTIONS_MAX; at += strspn(at, " ")) {
-        struct text name = text_in(names.name[names.count++], ACTION_NAME_BYTES);
+        struct text name = text_init(names.name[names.count++], ACTION_NAME_BYTES);
         text_add_n(&name, at, strcspn(at, " "));
         at += strcspn(at, " ");
     }
@@ -35,7 +35,7 @@ struct short_text action_for_fault(const char *list, const char *fault) {
     const size_t length = strlen(fault);
     for (const char *at = list; *at != '\0'; at += strspn(at, " ")) {
         const size_t item_length = strcspn(at, " ");
-        if (text_starts(at, fault) && at[length] == '=')
+        if (text_starts_with(at, fault) && at[length] == '=')
             return short_format("%.*s", (int)(item_length - length - 1), at + length + 1);
         at += item_length;
     }
@@ -43,26 +43,26 @@ struct short_text action_for_fault(const char *list, const char *fault) {
     return short_format("%s", "");
 }
 
-const char *action_of(const struct command *command) {
+const char *command_action(const struct command *command) {
     if (command->kind == COMMAND_RESIGN)
         return VERB_RESIGN;
     return system_command_kind(command) == SYSTEM_COMMAND_CALL ? system_command(command)->action
                                                                : NULL;
 }
 
-bool action_went_wrong(const struct event *event) {
-    const struct system_event *own = system_event(event);
+bool action_has_failed(const struct event *event) {
+    const struct system_event *payload = system_event(event);
     if (action_component(event) != COMPONENT_COUNT)
-        return own->component_change == COMPONENT_NOT_KILLED ||
-               own->component_change == COMPONENT_NOT_PAUSED ||
-               own->component_change == COMPONENT_NOT_STOPPED ||
-               own->component_change == COMPONENT_EXITED;
+        return payload->component_change == COMPONENT_NOT_KILLED ||
+               payload->component_change == COMPONENT_NOT_PAUSED ||
+               payload->component_change == COMPONENT_NOT_STOPPED ||
+               payload->component_change == COMPONENT_EXITED;
     if (system_event_kind(event) != SYSTEM_EVENT_ACTION)
         return false;
 
     /* An action is interrupted by a fault, which may be just what is being tested. */
-    return own->action_stage == ACTION_FAILED || own->action_stage == ACTION_TIMED_OUT ||
-           own->action_stage == ACTION_NOT_RUN;
+    return payload->action_stage == ACTION_FAILED || payload->action_stage == ACTION_TIMED_OUT ||
+           payload->action_stage == ACTION_NOT_RUN;
 }
 
 static void describe_action(const struct event *event, struct text *out) {
@@ -73,11 +73,11 @@ static void describe_action(const struct event *event, struct text *out) {
         [ACTION_NOT_RUN] = "cannot run",
     };
 
-    const struct system_event *own = system_event(event);
-    text_addf(out, "`%s` on %s %s", event->own_name, node_name(event->node),
-              stages[own->action_stage]);
-    if (own->action_stage == ACTION_FAILED)
-        text_addf(out, " with status %u", own->action_status);
+    const struct system_event *payload = system_event(event);
+    text_addf(out, "`%s` on %s %s", event->custom_name, node_name(event->node),
+              stages[payload->action_stage]);
+    if (payload->action_stage == ACTION_FAILED)
+        text_addf(out, " with status %u", payload->action_status);
 }
 
 static void describe_component(const struct event *event, struct text *out) {
@@ -93,13 +93,13 @@ static void describe_component(const struct event *event, struct text *out) {
         [COMPONENT_NOT_STOPPED] = "cannot be shut down",
     };
 
-    const struct system_event *own = system_event(event);
-    text_addf(out, "%s's %s %s", node_name(event->node), component_word(action_component(event)),
-              changes[own->component_change]);
-    if (own->process_count > 1)
-        text_addf(out, " (%u processes)", own->process_count);
-    if (own->component_change == COMPONENT_EXITED)
-        text_addf(out, " with status %u", own->action_status);
+    const struct system_event *payload = system_event(event);
+    text_addf(out, "%s's %s %s", node_name(event->node), component_name(action_component(event)),
+              changes[payload->component_change]);
+    if (payload->process_count > 1)
+        text_addf(out, " (%u processes)", payload->process_count);
+    if (payload->component_change == COMPONENT_EXITED)
+        text_addf(out, " with status %u", payload->action_status);
 }
 
 void action_describe_event(const struct event *event, struct text *out) {
@@ -108,26 +108,26 @@ void action_describe_event(const struct event *event, struct text *out) {
     else
         describe_component(event, out);
 
-    if (event->own_text[0] != '\0')
-        text_addf(out, ": %s", event->own_text);
+    if (event->custom_text[0] != '\0')
+        text_addf(out, ": %s", event->custom_text);
 }
 
 void last_call_event(struct last_call *self, const struct event *event) {
-    const struct system_event *own = system_event(event);
-    if (event->kind == EVENT_COMMAND && action_of(&event->command) != NULL)
-        *self = (struct last_call){ .nodes = event->command.who };
+    const struct system_event *payload = system_event(event);
+    if (event->kind == EVENT_COMMAND && command_action(&event->command) != NULL)
+        *self = (struct last_call){ .nodes = event->command.nodes };
     if (system_event_kind(event) != SYSTEM_EVENT_ACTION || !action_has_ended(event) ||
         !set_has(set_minus(self->nodes, self->ended), event->node))
         return;
 
     if (set_equal(self->ended, self->succeeded)) {
-        struct text news = text_in(self->news, sizeof self->news);
-        action_describe_event(event, &news);
+        struct text result_text = text_init(self->result_text, sizeof self->result_text);
+        action_describe_event(event, &result_text);
     }
 
     self->ended = set_with(self->ended, event->node);
-    if (own->action_stage == ACTION_DONE)
+    if (payload->action_stage == ACTION_DONE)
         self->succeeded = set_with(self->succeeded, event->node);
-    if (own->action_stage == ACTION_FAILED || own->action_stage == ACTION_TIMED_OUT)
+    if (payload->action_stage == ACTION_FAILED || payload->action_stage == ACTION_TIMED_OUT)
         self->failed = set_with(self->failed, event->node);
 }

@@ -16,7 +16,7 @@
 #include "systems/subject/trace/state.h"
 #include "systems/subject/trace/writes.h"
 
-#define UNDER_WAY_US (300 * US_PER_MS) /* from the cluster's answer to the application's line */
+#define IN_FLIGHT_US (300 * US_PER_MS) /* from the cluster's answer to the application's line */
 
 /* A cluster that serves shows that at least so often. */
 #define CLUSTER_GAP_US (2 * WRITES_LAG_US)
@@ -28,9 +28,9 @@ enum { NEAR_POINTS = 4, CATCHING_UP_POINTS = 1, RECOVERED_POINTS = APP_WINDOWS *
 static int64_t limit_us(const struct trace_header *header) {
     if (header->programs.recover_us > 0)
         return header->programs.recover_us;
-    if (system_setup(header)->given_patience_us > 0)
-        return system_setup(header)->given_patience_us;
-    return time_max(header_patience_us(header), APP_LIMIT_US);
+    if (system_setup(header)->configured_wait_timeout_us > 0)
+        return system_setup(header)->configured_wait_timeout_us;
+    return time_max(header_wait_timeout_us(header), APP_LIMIT_US);
 }
 
 void app_begin(struct state *state, const struct trace_header *header) {
@@ -39,7 +39,7 @@ void app_begin(struct state *state, const struct trace_header *header) {
         return;
 
     system_state(state)->app = (struct app){
-        .exists = true,
+        .is_present = true,
         .has_jobs = setup->groups.has_job,
         .processes = setup->app_count,
         .limit_us = limit_us(header),
@@ -48,25 +48,24 @@ void app_begin(struct state *state, const struct trace_header *header) {
         .jobs.timeout_us = setup->job_timeout_us > 0 ? setup->job_timeout_us : JOB_TIMEOUT_US,
     };
     /* Otherwise `wait app settled` would end before the application's time is up. */
-    state->patience_us = time_max(state->patience_us, limit_us(header));
+    state->wait_timeout_us = time_max(state->wait_timeout_us, limit_us(header));
 }
 
 /* ---- the cluster ---- */
 
 /* Returns the last time at which the cluster is known to have served. */
 static int64_t cluster_served_us(const struct state *state, int64_t now_us) {
-    const struct system_state *own = system_state(state);
-    if (own->writes.has_outside)
-        return own->writes.client[CLIENT_OUTSIDE].last_us;
-    if (own->has_clients)
-        return own->writes.last_us;
-    return set_is_empty(state->availability.able) ? own->app.cluster_served_us : now_us;
+    const struct system_state *system = system_state(state);
+    if (system->writes.has_external_client)
+        return system->writes.client[CLIENT_EXTERNAL].last_us;
+    if (system->has_clients)
+        return system->writes.last_us;
+    return set_is_empty(state->availability.serving) ? system->app.cluster_served_us : now_us;
 }
 
 /* Returns the longest outage of our clients since from_us, with any part that lies before.  It can
  * have begun much sooner than the application's, since writes that are lost do not count. */
-static struct outage whole_write_outage(const struct state *state, int64_t from_us,
-                                        int64_t now_us) {
+static struct outage full_write_outage(const struct state *state, int64_t from_us, int64_t now_us) {
     struct outage outage = state_write_outage(state, from_us, now_us);
     while (from_us > 0 && outage.length_us > 0 && outage.from_us == from_us) {
         from_us = time_max(from_us - outage.length_us, 0);
@@ -79,14 +78,14 @@ static struct outage whole_write_outage(const struct state *state, int64_t from_
 /* Returns the length of the cluster's outage that has ended after from_us, or 0. */
 static int64_t cluster_down_us(const struct state *state, int64_t from_us, int64_t now_us) {
     const struct outage outage = system_state(state)->has_clients
-                                     ? whole_write_outage(state, from_us - US_PER_S, now_us)
-                                     : state->availability.last_down;
+                                     ? full_write_outage(state, from_us - US_PER_S, now_us)
+                                     : state->availability.last_outage;
     return outage.from_us + outage.length_us > from_us ? outage.length_us : 0;
 }
 
 static bool has_fault(const struct state *state) {
-    const struct node_set impaired =
-        set_or(set_or(state_revivable(state), state_resumable(state)), state_stuck_disks(state));
+    const struct node_set impaired = set_union(
+        set_union(state_revivable(state), state_resumable(state)), state_stuck_disks(state));
     return !set_is_empty(impaired) || state_needs_heal(state) || state->link_faults != 0;
 }
 
@@ -101,19 +100,19 @@ static void restart_observation(struct app *self, int64_t from_us) {
     self->good_points = 0;
     self->observed_us = from_us;
     if (self->condition == APP_RECOVERED)
-        self->condition = APP_OBSERVED;
+        self->condition = APP_RECOVERING;
 }
 
 /* The state lacks the event as yet. */
-static void follow_cluster(struct app *self, const struct state *state, const struct event *event) {
+static void track_cluster(struct app *self, const struct state *state, const struct event *event) {
     const int64_t step_us =
         time_max(cluster_served_us(state, event->t_us) - self->cluster_served_us, 0);
-    self->behind_us += step_us <= CLUSTER_GAP_US ? step_us : 0;
+    self->lag_us += step_us <= CLUSTER_GAP_US ? step_us : 0;
     self->cluster_served_us += step_us;
 
     const bool has_moved = !set_equal(self->leaders, state->availability.leaders);
     self->leaders = state->availability.leaders;
-    self->have_led = set_or(self->have_led, self->leaders);
+    self->past_leaders = set_union(self->past_leaders, self->leaders);
 
     const bool is_command = event->kind == EVENT_COMMAND && command_disturbs(&event->command);
     if (is_command && !has_fault(state))
@@ -127,7 +126,7 @@ static void follow_cluster(struct app *self, const struct state *state, const st
 
     restart_observation(self, event->t_us);
     self->jobs.stage = APP_JOBS_DUE;
-    if (self->condition == APP_OBSERVED && !app_outage_fails(self, &self->last))
+    if (self->condition == APP_RECOVERING && !app_outage_fails(self, &self->last))
         self->has_outage = false; /* further downtime has another cause */
 }
 
@@ -140,8 +139,8 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
 
     if (!self->has_outage) {
         self->last = (struct app_outage){ .from_us = from_us };
-        self->tally = (struct app_window){ .from_us = from_us };
-        self->behind_us = 0;
+        self->totals = (struct app_window){ .from_us = from_us };
+        self->lag_us = 0;
         self->has_outage = true;
         self->outage_count++;
     }
@@ -161,17 +160,16 @@ static void add_downtime(struct app *self, int64_t from_us, int64_t until_us) {
 static void update_outage(struct app *self, const struct state *state, enum app_symptom symptom) {
     struct app_outage *last = &self->last;
     last->symptom = symptom;
-    last->tally = self->tally;
-    last->tally.until_us = last->until_us;
-    last->behind_us = self->behind_us;
-    last->is_overdue |=
-        last->behind_us >= self->limit_us && app_cluster_serves(self, state->now_us);
+    last->totals = self->totals;
+    last->totals.until_us = last->until_us;
+    last->lag_us = self->lag_us;
+    last->is_overdue |= last->lag_us >= self->limit_us && app_cluster_serves(self, state->now_us);
     last->cluster_down_us = cluster_down_us(state, last->from_us, state->now_us);
 
     /* Just before an outage ends, its cause is gone already. */
-    if (self->seen.error[0] != '\0')
-        last->evidence = self->seen;
-    last->evidence.connections = self->seen.connections;
+    if (self->evidence.error[0] != '\0')
+        last->evidence = self->evidence;
+    last->evidence.connections = self->evidence.connections;
 
     const bool is_worse = last->is_overdue || last->length_us >= self->worst.length_us;
     if (last->from_us == self->worst.from_us || (is_worse && !self->worst.is_overdue))
@@ -211,7 +209,7 @@ static void extend_gap(struct app *self, const struct state *state, int64_t unti
     else if (last->symptom == APP_SYMPTOM_SILENT &&
              find_silent_source(self, true) == last->silent_source)
         symptom = APP_SYMPTOM_SILENT;
-    else if (app_baseline_compare(&self->baseline, &self->tally) == APP_TOO_MANY_ERRORS)
+    else if (app_baseline_compare(&self->baseline, &self->totals) == APP_TOO_MANY_ERRORS)
         symptom = APP_SYMPTOM_ERRORS;
     update_outage(self, state, symptom);
 }
@@ -234,7 +232,7 @@ static void on_good_window(struct app *self, int points) {
     if (self->good_points >= RECOVERED_POINTS && find_silent_source(self, false) == APP_SOURCES)
         set_recovered(self);
     else if (self->condition == APP_DEGRADED)
-        self->condition = APP_OBSERVED;
+        self->condition = APP_RECOVERING;
 }
 
 static void on_bad_window(struct app *self, const struct state *state, enum app_symptom symptom,
@@ -253,9 +251,9 @@ static void on_bad_window(struct app *self, const struct state *state, enum app_
     const bool is_new = !self->has_outage;
     add_downtime(self, bad.from_us, bad.until_us);
     if (is_new && app_cluster_serves(self, state->now_us))
-        self->behind_us = self->last.length_us;
+        self->lag_us = self->last.length_us;
     if (self->bad_count == APP_WINDOWS)
-        self->tally = bad;
+        self->totals = bad;
 
     self->bad = (struct app_window){ 0 };
     self->condition = APP_DEGRADED;
@@ -289,14 +287,14 @@ static void on_served(struct app *self, const struct state *state, int64_t serve
     self->served_us = served_us;
 
     if (self->condition == APP_STOPPED) {
-        self->condition = self->bad_count >= APP_WINDOWS ? APP_DEGRADED : APP_OBSERVED;
-        if (self->last.gaps == 1 && self->condition == APP_OBSERVED)
-            self->tally = (struct app_window){ .from_us = served_us };
+        self->condition = self->bad_count >= APP_WINDOWS ? APP_DEGRADED : APP_RECOVERING;
+        if (self->last.gaps == 1 && self->condition == APP_RECOVERING)
+            self->totals = (struct app_window){ .from_us = served_us };
     }
 
     self->window.until_us = served_us;
     if (may_be_degraded(self, state)) {
-        if (served_us > time_plus(self->faulted_us, UNDER_WAY_US))
+        if (served_us > time_plus(self->faulted_us, IN_FLIGHT_US))
             set_recovered(self);
     } else if (self->window.from_us > 0) {
         if (served_us - self->window.from_us < app_baseline_window_us(&self->baseline))
@@ -309,24 +307,24 @@ static void on_served(struct app *self, const struct state *state, int64_t serve
 
 static void on_status(struct app *self, const struct state *state, const struct event *event) {
     const struct app_connections *snapshot = &app_status(event)->connections;
-    struct app_connection_history *history = &self->seen.connections;
+    struct app_connection_history *history = &self->evidence.connections;
     const struct node_set leaders =
         state->has_many_leaders || state->availability.failovers.leader == NODE_NONE
-            ? self->have_led
+            ? self->past_leaders
             : set_of(state->availability.failovers.leader);
-    const struct app_cluster_view cluster = { set_minus(self->have_led, leaders),
+    const struct app_cluster_view cluster = { set_minus(self->past_leaders, leaders),
                                               app_cluster_serves(self, event->t_us) };
 
     /* Bad windows become an outage only once there are several. */
     if (!self->has_outage && self->bad_count == 0)
         *history = (struct app_connection_history){ 0 };
     app_connections_add(history, snapshot, cluster, event->t_us);
-    text_copy(history->intermediary, sizeof history->intermediary, event->own_name);
-    app_connections_follow_up(&self->last.evidence.connections, snapshot, event->t_us);
-    app_connections_follow_up(&self->worst.evidence.connections, snapshot, event->t_us);
+    text_copy(history->intermediary, sizeof history->intermediary, event->custom_name);
+    app_connections_note_close(&self->last.evidence.connections, snapshot, event->t_us);
+    app_connections_note_close(&self->worst.evidence.connections, snapshot, event->t_us);
 
-    self->seen.is_of_request = system_event(event)->is_of_request;
-    text_copy(self->seen.error, sizeof self->seen.error, app_status(event)->error);
+    self->evidence.is_of_request = system_event(event)->is_of_request;
+    text_copy(self->evidence.error, sizeof self->evidence.error, app_status(event)->error);
 }
 
 static void on_ready(struct app *self) {
@@ -336,21 +334,21 @@ static void on_ready(struct app *self) {
 void app_fold(struct state *state, const struct event *event) {
     struct app *self = &system_state(state)->app;
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
-    if (!self->exists)
+    const struct system_event *payload = system_event(event);
+    if (!self->is_present)
         return;
 
-    follow_cluster(self, state, event);
+    track_cluster(self, state, event);
     app_window_count(&self->window, event);
-    app_window_count(&self->tally, event);
+    app_window_count(&self->totals, event);
     if (self->condition == APP_STARTING)
         app_baseline_event(&self->baseline, event);
 
     /* That is never before what is counted already. */
-    const int64_t t_us = time_max(time_min(own->printed_us, event->t_us),
+    const int64_t t_us = time_max(time_min(payload->printed_us, event->t_us),
                                   time_max(self->served_us, self->last.until_us));
     if (kind == SYSTEM_EVENT_APP_SERVED || kind == SYSTEM_EVENT_APP_JOB)
-        self->worked_us[own->app_source] = t_us;
+        self->worked_us[payload->app_source] = t_us;
 
     if (event->kind == EVENT_READY && self->condition == APP_STARTING) {
         on_ready(self);
@@ -364,9 +362,9 @@ void app_fold(struct state *state, const struct event *event) {
             extend_gap(self, state, t_us);
     } else if (kind == SYSTEM_EVENT_APP_EXIT) {
         self->exits++;
-        self->exit_status = own->exit_status;
-        self->exit_source = own->app_source;
-        text_copy(self->exit_line, sizeof self->exit_line, event->own_text);
+        self->exit_status = payload->exit_status;
+        self->exit_source = payload->app_source;
+        text_copy(self->exit_line, sizeof self->exit_line, event->custom_text);
     }
 
     app_jobs_event(&self->jobs, event, self->condition == APP_RECOVERED);
@@ -375,8 +373,8 @@ void app_fold(struct state *state, const struct event *event) {
 /* ---- questions ---- */
 
 struct app_summary app_measure(const struct state *state) {
-    const struct system_state *own = system_state(state);
-    const struct app *self = &own->app;
+    const struct system_state *system = system_state(state);
+    const struct app *self = &system->app;
     if (!app_is_checked(self))
         return (struct app_summary){ .is_measured = false };
 
@@ -387,17 +385,17 @@ struct app_summary app_measure(const struct state *state) {
 
     const struct app_outage *worst = &self->worst;
     const struct app_window before = app_baseline_total(&self->baseline);
-    const bool knows_lost =
+    const bool is_lost_known =
         self->jobs.begun > 0 && (self->jobs.stage == APP_JOBS_CHECKED || self->jobs.lost > 0);
     return (struct app_summary){
         .is_measured = true,
-        .goes_on = self->has_outage,
-        .is_busy = self->downtime_us > 0 && busy_changes_time(waited_us, self->downtime_us),
+        .is_ongoing = self->has_outage,
+        .is_busy = self->downtime_us > 0 && busy_is_significant(waited_us, self->downtime_us),
         .downtime_us = self->downtime_us,
 
         .has_jobs = self->has_jobs,
-        .lost_jobs = knows_lost ? self->jobs.lost : SUMMARY_UNMEASURED,
-        .duplicate_jobs = own->jobs.repeated,
+        .lost_jobs = is_lost_known ? self->jobs.lost : SUMMARY_UNMEASURED,
+        .duplicate_jobs = system->jobs.repeated,
 
         .worst_us = worst->length_us,
         .missed_limit_us = worst->is_overdue ? self->limit_us : 0,
@@ -405,7 +403,7 @@ struct app_summary app_measure(const struct state *state) {
         .silent_source = worst->silent_source,
         .before = { app_window_throughput(&before), app_window_error_rate(&before),
                     self->baseline.all.longest_gap_us },
-        .after = { app_window_throughput(&worst->tally), app_window_error_rate(&worst->tally),
+        .after = { app_window_throughput(&worst->totals), app_window_error_rate(&worst->totals),
                    worst->gap_us },
     };
 }
@@ -418,7 +416,7 @@ bool app_outage_fails(const struct app *self, const struct app_outage *outage) {
 bool app_has_failed(const struct app *self) {
     return app_is_down(self) && app_outage_fails(self, &self->worst) &&
            (self->last.is_overdue ||
-            self->behind_us > CLUSTER_GAP_US + self->baseline.all.longest_gap_us);
+            self->lag_us > CLUSTER_GAP_US + self->baseline.all.longest_gap_us);
 }
 
 int64_t app_deadline_us(const struct app *self, int64_t from_us) {
@@ -436,10 +434,11 @@ bool app_cluster_serves(const struct app *self, int64_t now_us) {
 
 bool app_has_settled(const struct app *self, int64_t from_us, int64_t now_us) {
     /* Once the cluster is back, a stall of a few seconds must not end the application's trial. */
-    const bool is_left_behind = self->has_outage && self->behind_us > CLUSTER_GAP_US;
-    const int64_t stall_us = CLUSTER_GAP_US + (is_left_behind ? self->limit_us / 10 : 0);
+    const bool is_lagging = self->has_outage && self->lag_us > CLUSTER_GAP_US;
+    const int64_t max_gap_us = CLUSTER_GAP_US + (is_lagging ? self->limit_us / 10 : 0);
 
-    return now_us >= app_deadline_us(self, from_us) || now_us - self->cluster_served_us > stall_us;
+    return now_us >= app_deadline_us(self, from_us) ||
+           now_us - self->cluster_served_us > max_gap_us;
 }
 
 struct app_span app_last_span(const struct app *self) {
@@ -468,7 +467,7 @@ struct short_text app_source_name(uint8_t processes, uint8_t source) {
 }
 
 static void describe_status(const struct event *event, struct text *out) {
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     const char *error = app_status(event)->error;
     text_add(out, "your application is watched");
     if (!set_is_empty(app_status(event)->connections.blocked))
@@ -476,29 +475,32 @@ static void describe_status(const struct event *event, struct text *out) {
                   short_names(app_status(event)->connections.blocked).data);
     if (error[0] != '\0')
         text_addf(out, "; %s: %s",
-                  own->is_of_request ? "the request keeps failing" : "it keeps printing", error);
+                  payload->is_of_request ? "the request keeps failing" : "it keeps printing",
+                  error);
 }
 
 void app_describe_event(const struct event *event, struct text *out) {
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     if (kind == SYSTEM_EVENT_APP_STATUS) {
         describe_status(event, out);
         return;
     }
 
-    text_add(out, own->app_source == 0 ? "your application"
-                                       : app_source_name(APP_PROCESSES_MAX, own->app_source).data);
+    text_add(out, payload->app_source == 0
+                      ? "your application"
+                      : app_source_name(APP_PROCESSES_MAX, payload->app_source).data);
     if (kind == SYSTEM_EVENT_APP_JOB)
-        text_addf(out, " %s the job `%s`%s", own->work_kind == WORK_BEGINS ? "begins" : "ends",
+        text_addf(out, " %s the job `%s`%s", payload->work_kind == WORK_BEGINS ? "begins" : "ends",
                   work_line(event)->job,
-                  own->job_past > (own->work_kind == WORK_BEGINS ? JOB_NEW : JOB_BEGUN) ? " again"
-                                                                                        : "");
+                  payload->job_status > (payload->work_kind == WORK_BEGINS ? JOB_NEW : JOB_BEGUN)
+                      ? " again"
+                      : "");
     else if (kind == SYSTEM_EVENT_APP_EXIT)
         text_addf(out, " has exited with status %u, and is started again%s%s",
-                  (unsigned)own->exit_status, event->own_text[0] != '\0' ? ": " : "",
-                  event->own_text);
+                  (unsigned)payload->exit_status, event->custom_text[0] != '\0' ? ": " : "",
+                  event->custom_text);
     else
         text_addf(out, " %s %s time%s", kind == SYSTEM_EVENT_APP_SERVED ? "succeeded" : "failed",
-                  short_count(own->app_count).data, plural(own->app_count));
+                  short_count(payload->app_count).data, plural(payload->app_count));
 }

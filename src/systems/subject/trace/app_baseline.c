@@ -25,16 +25,16 @@ enum {
 
 void app_window_count(struct app_window *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_ERROR)
         return;
 
-    if (own->app_source == APP_REQUESTS)
-        self->requests += own->app_count;
+    if (payload->app_source == APP_REQUESTS)
+        self->requests += payload->app_count;
     if (kind == SYSTEM_EVENT_APP_SERVED)
-        self->successes += own->app_count;
-    else if (own->app_source == APP_REQUESTS)
-        self->failed_requests += own->app_count;
+        self->successes += payload->app_count;
+    else if (payload->app_source == APP_REQUESTS)
+        self->failed_requests += payload->app_count;
 }
 
 void app_window_join(struct app_window *self, const struct app_window *later) {
@@ -69,36 +69,36 @@ static void add_sample(struct app_samples *self, int64_t t_us) {
 
 static void add_success(struct app_baseline *self, int64_t t_us) {
     add_sample(&self->all, t_us);
-    self->open.until_us = self->all.last_us;
+    self->current.until_us = self->all.last_us;
 
     if (self->all.count > 1) {
-        if (self->open.until_us - self->open.from_us < app_baseline_window_us(self))
+        if (self->current.until_us - self->current.from_us < app_baseline_window_us(self))
             return;
 
         memmove(self->window, self->window + 1, sizeof self->window - sizeof *self->window);
-        self->window[APP_WINDOWS - 1] = self->open;
+        self->window[APP_WINDOWS - 1] = self->current;
         self->window_count++;
     }
 
-    self->open = (struct app_window){ .from_us = self->all.last_us };
+    self->current = (struct app_window){ .from_us = self->all.last_us };
 }
 
 void app_baseline_event(struct app_baseline *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
-    app_window_count(&self->open, event);
+    const struct system_event *payload = system_event(event);
+    app_window_count(&self->current, event);
     if (kind != SYSTEM_EVENT_APP_SERVED && kind != SYSTEM_EVENT_APP_JOB)
         return;
 
     /* What was measured without this source is not the whole application. */
-    const int64_t t_us = time_min(own->printed_us, event->t_us);
-    if (self->source[own->app_source].count == 0) {
+    const int64_t t_us = time_min(payload->printed_us, event->t_us);
+    if (self->source[payload->app_source].count == 0) {
         self->all = (struct app_samples){ 0 };
         self->window_count = 0;
     }
 
-    if (kind == SYSTEM_EVENT_APP_SERVED || own->work_kind == WORK_BEGINS)
-        add_sample(&self->source[own->app_source], t_us);
+    if (kind == SYSTEM_EVENT_APP_SERVED || payload->work_kind == WORK_BEGINS)
+        add_sample(&self->source[payload->app_source], t_us);
     if (kind == SYSTEM_EVENT_APP_SERVED)
         add_success(self, t_us);
 }
@@ -154,7 +154,7 @@ int64_t app_baseline_mean_gap_us(const struct app_baseline *self) {
 }
 
 /* Returns the time of so many mean gaps for random arrivals, and less the more regular they are. */
-static int64_t chance_us(const struct app_baseline *self, int gaps) {
+static int64_t random_gaps_us(const struct app_baseline *self, int gaps) {
     return (int64_t)(gaps * randomness(self) * (double)app_baseline_mean_gap_us(self));
 }
 
@@ -164,7 +164,7 @@ int64_t app_baseline_max_gap_us(const struct app_baseline *self) {
 
     /* For regular output that is less than two gaps, so that one missed turn shows. */
     const int64_t seen_us = 2 * self->all.longest_gap_us - app_baseline_mean_gap_us(self) / 2;
-    return time_max(seen_us, chance_us(self, RANDOM_GAPS)) + GAP_MARGIN_US;
+    return time_max(seen_us, random_gaps_us(self, RANDOM_GAPS)) + GAP_MARGIN_US;
 }
 
 int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t source) {
@@ -173,7 +173,7 @@ int64_t app_baseline_max_silence_us(const struct app_baseline *self, uint8_t sou
 
 int64_t app_baseline_window_us(const struct app_baseline *self) {
     const int64_t gap_us = self->all.longest_gap_us;
-    const int64_t sampling_us = time_min(chance_us(self, WINDOW_SAMPLES), SAMPLING_US);
+    const int64_t sampling_us = time_min(random_gaps_us(self, WINDOW_SAMPLES), SAMPLING_US);
     return time_max(time_max(MIN_WINDOW_US, self->idle_us),
                     time_max(2 * gap_us + gap_us / 2, sampling_us));
 }
@@ -183,12 +183,12 @@ enum app_comparison app_baseline_compare(const struct app_baseline *self,
     const double throughput = app_window_throughput(window);
     bool is_slower = true, is_faster = true, fails_more = true;
 
-    for (const struct app_window *usual = self->window; usual < self->window + APP_WINDOWS;
-         usual++) {
-        is_slower &= throughput < app_window_throughput(usual) * MIN_SHARE;
-        is_faster &= throughput > app_window_throughput(usual) * 2;
+    for (const struct app_window *reference = self->window; reference < self->window + APP_WINDOWS;
+         reference++) {
+        is_slower &= throughput < app_window_throughput(reference) * MIN_SHARE;
+        is_faster &= throughput > app_window_throughput(reference) * 2;
         fails_more &=
-            1 - app_window_error_rate(window) < (1 - app_window_error_rate(usual)) * MIN_SHARE;
+            1 - app_window_error_rate(window) < (1 - app_window_error_rate(reference)) * MIN_SHARE;
     }
 
     /* A few random arrivals can all have come quickly by chance. */

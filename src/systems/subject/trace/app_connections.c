@@ -7,23 +7,24 @@
 
 /* Returns the nodes with which the application shows this symptom. */
 static struct node_set nodes_with(enum connection_symptom symptom,
-                                  const struct app_connections *seen,
+                                  const struct app_connections *snapshot,
                                   struct node_set old_primaries) {
-    const struct node_set silent = set_minus(seen->connecting, seen->answering);
-    const struct node_set retried = set_or(set_and(seen->connecting, old_primaries), silent);
-    const bool has_other = !set_is_empty(set_minus(seen->answering, retried));
+    const struct node_set silent = set_minus(snapshot->connecting, snapshot->responding);
+    const struct node_set retried =
+        set_union(set_intersect(snapshot->connecting, old_primaries), silent);
+    const bool has_other = !set_is_empty(set_minus(snapshot->responding, retried));
 
     switch (symptom) {
     case CONNECTION_PROXY_KEEPS:
-        return set_and(seen->kept_by_proxy, old_primaries);
+        return set_intersect(snapshot->kept_by_proxy, old_primaries);
     case CONNECTION_BLOCKED:
-        return seen->blocked;
+        return snapshot->blocked;
     case CONNECTION_IN_USE:
-        return set_and(seen->in_use, old_primaries);
+        return set_intersect(snapshot->in_use, old_primaries);
     case CONNECTION_RETRIES:
         return !has_other && set_count(retried) == 1 ? retried : SET_EMPTY;
     case CONNECTION_IDLE:
-        return set_and(seen->idle, old_primaries);
+        return set_intersect(snapshot->idle, old_primaries);
     case CONNECTION_ALSO_RETRIES:
         return has_other ? retried : SET_EMPTY;
     case CONNECTION_NONE:
@@ -33,60 +34,62 @@ static struct node_set nodes_with(enum connection_symptom symptom,
     return SET_EMPTY;
 }
 
-void app_connections_add(struct app_connection_history *self, const struct app_connections *seen,
-                         struct app_cluster_view cluster, int64_t now_us) {
+void app_connections_add(struct app_connection_history *self,
+                         const struct app_connections *snapshot, struct app_cluster_view cluster,
+                         int64_t now_us) {
     if (self->first_us == 0)
         self->first_us = self->last_us = now_us;
 
     const int64_t step_us = cluster.serves ? now_us - self->last_us : 0;
-    const int64_t blocked_us = seen->blocked_ms * US_PER_MS;
+    const int64_t blocked_us = snapshot->blocked_ms * US_PER_MS;
     self->last_us = now_us;
     self->served_us += step_us;
     self->current = 0;
-    self->has_one_address = seen->has_one_address;
+    self->has_one_address = snapshot->has_one_address;
 
     for (enum connection_symptom symptom = 0; symptom < CONNECTION_NONE; symptom++) {
         struct app_finding *finding = &self->finding[symptom];
-        const struct node_set nodes = nodes_with(symptom, seen, cluster.old_primaries);
+        const struct node_set nodes = nodes_with(symptom, snapshot, cluster.old_primaries);
         const bool is_blocked = symptom == CONNECTION_BLOCKED;
         if (set_is_empty(nodes) || (!is_blocked && !cluster.serves))
             continue;
 
         self->current |= (uint8_t)(1 << symptom);
-        if (is_blocked && blocked_us < finding->seen_us && set_has(nodes, finding->node))
+        if (is_blocked && blocked_us < finding->duration_us && set_has(nodes, finding->node))
             continue;
 
         /* Time counts for one node only. */
-        if (finding->seen_us == 0 || !set_has(nodes, finding->node))
+        if (finding->duration_us == 0 || !set_has(nodes, finding->node))
             *finding = (struct app_finding){ .node = set_first(nodes) };
-        finding->is_silent = !set_has(seen->answering, finding->node);
+        finding->is_silent = !set_has(snapshot->responding, finding->node);
         finding->is_old_primary = set_has(cluster.old_primaries, finding->node);
-        finding->seen_us = is_blocked ? blocked_us : finding->seen_us + step_us;
+        finding->duration_us = is_blocked ? blocked_us : finding->duration_us + step_us;
     }
 
     if ((self->current &
          (1 << CONNECTION_IN_USE | 1 << CONNECTION_RETRIES | 1 << CONNECTION_ALSO_RETRIES)) != 0)
         self->wrong_node_us += step_us;
-    if (set_has(seen->open, self->finding[CONNECTION_IDLE].node))
+    if (set_has(snapshot->open, self->finding[CONNECTION_IDLE].node))
         self->idle_closed_us = 0;
-    app_connections_follow_up(self, seen, now_us);
+    app_connections_note_close(self, snapshot, now_us);
 }
 
-void app_connections_follow_up(struct app_connection_history *self,
-                               const struct app_connections *seen, int64_t now_us) {
+void app_connections_note_close(struct app_connection_history *self,
+                                const struct app_connections *snapshot, int64_t now_us) {
     const struct app_finding *idle = &self->finding[CONNECTION_IDLE];
-    if (idle->seen_us > 0 && self->idle_closed_us == 0 && !set_has(seen->open, idle->node))
+    if (idle->duration_us > 0 && self->idle_closed_us == 0 && !set_has(snapshot->open, idle->node))
         self->idle_closed_us = now_us;
 }
 
 bool app_connections_dominates(const struct app_connection_history *self,
                                enum connection_symptom symptom) {
-    const int64_t seen_us = self->finding[symptom].seen_us;
-    const int64_t whole_us =
+    const int64_t duration_us = self->finding[symptom].duration_us;
+    const int64_t total_us =
         symptom == CONNECTION_BLOCKED ? self->last_us - self->first_us : self->served_us;
     const bool shares = (symptom == CONNECTION_IN_USE || symptom == CONNECTION_RETRIES) &&
-                        seen_us >= self->wrong_node_us / 5;
-    return seen_us >= NOTABLE_US && (shares ? self->wrong_node_us : seen_us) >= whole_us / 2;
+                        duration_us >= self->wrong_node_us / 5;
+    return duration_us >= NOTABLE_US &&
+           (shares ? self->wrong_node_us : duration_us) >= total_us / 2;
 }
 
 enum connection_symptom app_connections_symptom(const struct app_connection_history *self) {
@@ -96,9 +99,9 @@ enum connection_symptom app_connections_symptom(const struct app_connection_hist
     for (enum connection_symptom symptom = 0; symptom < CONNECTION_NONE; symptom++) {
         if (app_connections_dominates(self, symptom))
             return symptom;
-        if (self->finding[symptom].seen_us > longest_us) {
+        if (self->finding[symptom].duration_us > longest_us) {
             longest = symptom;
-            longest_us = self->finding[symptom].seen_us;
+            longest_us = self->finding[symptom].duration_us;
         }
     }
 
@@ -110,15 +113,16 @@ bool app_connections_are_notable(const struct app_connection_history *self) {
 }
 
 void app_connections_add_brief(const struct app_connection_history *self, struct text *out) {
-    static const char *const words[CONNECTION_NONE] = {
+    static const char *const phrases[CONNECTION_NONE] = {
         [CONNECTION_PROXY_KEEPS] = "is proxied to", [CONNECTION_BLOCKED] = "waits on",
         [CONNECTION_IN_USE] = "still uses",         [CONNECTION_RETRIES] = "retries",
         [CONNECTION_IDLE] = "is idle on",           [CONNECTION_ALSO_RETRIES] = "also tries",
     };
 
     for (enum connection_symptom symptom = 0; symptom < CONNECTION_NONE; symptom++) {
-        if ((self->current >> symptom & 1) != 0 && self->finding[symptom].seen_us >= NOTABLE_US) {
-            text_addf(out, "%s %s", words[symptom], node_name(self->finding[symptom].node));
+        if ((self->current >> symptom & 1) != 0 &&
+            self->finding[symptom].duration_us >= NOTABLE_US) {
+            text_addf(out, "%s %s", phrases[symptom], node_name(self->finding[symptom].node));
             return;
         }
     }

@@ -22,13 +22,13 @@ static void on_end(struct app_jobs *self, uint32_t number, int64_t now_us) {
 }
 
 static void on_line(struct app_jobs *self, const struct event *event) {
-    const struct system_event *own = system_event(event);
-    if (own->work_kind == WORK_BEGINS && own->job_past == JOB_NEW) {
+    const struct system_event *payload = system_event(event);
+    if (payload->work_kind == WORK_BEGINS && payload->job_status == JOB_NEW) {
         self->begun++;
         self->open++;
-    } else if (own->work_kind != WORK_BEGINS && own->job_past == JOB_BEGUN) {
-        on_end(self, own->job_number, event->t_us);
-    } else if (own->job_past == JOB_NEW) {
+    } else if (payload->work_kind != WORK_BEGINS && payload->job_status == JOB_BEGUN) {
+        on_end(self, payload->job_number, event->t_us);
+    } else if (payload->job_status == JOB_NEW) {
         self->has_later_ended = true; /* a worker can be quicker than the producer's line */
     }
 }

@@ -20,16 +20,17 @@
 
 /* Fills in the downtime of each client, and the stale reads.  Like lost writes, these are 0 only
  * once the clients have read back. */
-static void take_clients(struct summary *self, const struct state *state, int64_t now_us) {
+static void measure_clients(struct summary *self, const struct state *state, int64_t now_us) {
     struct client_summary *clients = client_summary(self);
     const struct writes *writes = &system_state(state)->writes;
     const struct stale_reads *stale = &system_state(state)->stale;
     const struct node_set with_client = system_state(state)->with_client;
 
     for (uint8_t client = 0; client < CLIENTS_MAX && writes->client_span_count > 0; client++) {
-        if (set_has(with_client, client) || (client == CLIENT_OUTSIDE && writes->has_outside))
+        if (set_has(with_client, client) ||
+            (client == CLIENT_EXTERNAL && writes->has_external_client))
             clients->client_downtime_us[client] =
-                writes_cost_of_client(writes, client, 0, now_us).paused_us;
+                writes_metrics_of_client(writes, client, 0, now_us).downtime_us;
     }
 
     if (stale->count > 0 || (stale->lookups > 0 && writes_are_checked(writes)))
@@ -39,95 +40,95 @@ static void take_clients(struct summary *self, const struct state *state, int64_
 
 /* Fills in what the clients of a real system have measured.  Clients that never had a write
  * acknowledged may be at fault themselves, and have measured nothing. */
-static void take_writes(struct summary *self, const struct state *state, int64_t now_us) {
+static void measure_writes(struct summary *self, const struct state *state, int64_t now_us) {
     const struct writes *writes = &system_state(state)->writes;
     if (writes->acknowledged == 0)
         return;
 
-    const struct write_cost cost = writes_cost(writes, 0, now_us);
-    self->downtime_us = cost.paused_us;
-    self->longest = state_write_outage(state, 0, now_us);
-    self->split_brain_us = cost.two_us;
-    self->split_nodes = cost.two_nodes;
+    const struct write_metrics metrics = writes_metrics(writes, 0, now_us);
+    self->downtime_us = metrics.downtime_us;
+    self->longest_outage = state_write_outage(state, 0, now_us);
+    self->split_brain_us = metrics.split_brain_us;
+    self->split_nodes = metrics.split_nodes;
 
     const bool are_checked = writes_are_checked(writes) && !writes->stores_nothing;
     if (writes->lost > 0 || are_checked)
         self->lost_writes = (int64_t)writes->lost;
     if (writes->repeated > 0 || are_checked)
         self->repeated_writes = (int64_t)writes->repeated;
-    take_clients(self, state, now_us);
+    measure_clients(self, state, now_us);
 }
 
 static void measure(struct summary *self, const struct state *state, int64_t now_us) {
-    const struct system_state *own = system_state(state);
-    if (!own->has_clients)
+    const struct system_state *system = system_state(state);
+    if (!system->has_clients)
         return;
 
     self->counts_writes = true;
-    self->stores_nothing = own->writes.stores_nothing;
-    self->acknowledged_writes = own->writes.acknowledged;
-    self->downtime_place = own->writes.has_outside ? "outside" : NULL;
+    self->stores_nothing = system->writes.stores_nothing;
+    self->acknowledged_writes = system->writes.acknowledged;
+    self->downtime_place = system->writes.has_external_client ? "outside" : NULL;
 
     struct client_summary *clients = client_summary(self);
-    clients->has_outside_client = own->writes.has_outside;
-    clients->restarts = own->writes.client_restarts;
-    clients->unanswered = own->writes.unanswered;
+    clients->has_external_client = system->writes.has_external_client;
+    clients->restarts = system->writes.client_restarts;
+    clients->slow_writes = system->writes.slow_writes;
     clients->stale_reads = SUMMARY_UNMEASURED;
     for (uint8_t client = 0; client < CLIENTS_MAX; client++)
         clients->client_downtime_us[client] = SUMMARY_UNMEASURED;
 
     if (self->leadership != LEADERSHIP_NEVER)
-        take_writes(self, state, now_us);
+        measure_writes(self, state, now_us);
 
     /* Two leaders that work are a split brain, even if only one of them takes writes. */
-    const struct work_cost work = work_cost(&own->work, now_us);
-    if (!own->is_store && work.split_us > time_max(self->split_brain_us, 0)) {
+    const struct work_metrics work = work_metrics(&system->work, now_us);
+    if (!system->has_store && work.split_us > time_max(self->split_brain_us, 0)) {
         self->split_brain_us = work.split_us;
         self->split_nodes = work.worst.nodes;
     }
 
     /* Whether a blocked port has kept primaries apart is not known. */
-    if (self->has_many_leaders && own->was_firewalled && self->split_brain_us == 0)
+    if (self->has_many_leaders && system->was_firewalled && self->split_brain_us == 0)
         self->split_brain_us = SUMMARY_UNMEASURED;
 }
 
 static struct node_set split_brain_at(const struct state *state, int64_t now_us) {
     const struct availability *now = state_system_leaders(state);
-    if (!now->are_rivals)
+    if (!now->has_conflict)
         return SET_EMPTY;
 
     /* now->since_us is when these nodes began to claim the leadership together. */
-    return writes_cost(&system_state(state)->writes, now->since_us, now_us).two_nodes;
+    return writes_metrics(&system_state(state)->writes, now->since_us, now_us).split_nodes;
 }
 
 /* ---- intervals ---- */
 
-static void tell_stretches(const struct state *state, int64_t now_us,
-                           const struct stretch_listener *listener) {
-    writes_tell(&system_state(state)->writes, now_us, listener);
+static void report_intervals(const struct state *state, int64_t now_us,
+                             const struct interval_listener *listener) {
+    writes_report_intervals(&system_state(state)->writes, now_us, listener);
 }
 
 /* Receives the stretches that the clients' writes show. */
-static void on_write_stretch(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
-    summary_intervals_add(context, is_pause ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
+static void on_write_interval(void *context, bool is_gap, int64_t from_us, int64_t until_us) {
+    summary_intervals_add(context, is_gap ? SUMMARY_DOWNTIME : SUMMARY_SPLIT_BRAIN, from_us,
                           until_us);
 }
 
 /* With clients the intervals are known only at the end, since a write may yet turn out to be lost.
  * But the state keeps only the latest writes.  If it has just summed up older ones, their intervals
  * are taken from the copy that was made before. */
-static void follow(struct summary_intervals *self, const struct state *state, int64_t now_us,
-                   bool is_end) {
-    const struct stretch_listener listener = { on_write_stretch, self };
+static void update_intervals(struct summary_intervals *self, const struct state *state,
+                             int64_t now_us, bool is_end) {
+    const struct interval_listener listener = { on_write_interval, self };
     if (is_end) {
-        tell_stretches(state, now_us, &listener);
+        report_intervals(state, now_us, &listener);
         return;
     }
 
-    OWN_FITS(struct writes, struct summary_intervals);
-    struct writes *before = OWN_DATA(struct writes, self);
+    PRIVATE_DATA_FITS(struct writes, struct summary_intervals);
+    struct writes *before = PRIVATE_DATA(struct writes, self);
     if (before->acknowledged > 0)
-        writes_tell_past(before, system_state(state)->writes.past.until_us, &listener);
+        writes_report_past_intervals(before, system_state(state)->writes.past.until_us, &listener);
     *before = system_state(state)->writes;
 }
 
@@ -154,7 +155,7 @@ void summary_describe_clients(const struct summary *self, struct text *out) {
             continue;
 
         text_addf(out, "%s%s", before, summary_time(clients->client_downtime_us[client]).data);
-        if (client == CLIENT_OUTSIDE)
+        if (client == CLIENT_EXTERNAL)
             text_add(out, " outside the cluster");
         else
             text_addf(out, " on %s", node_name(client));
@@ -162,7 +163,8 @@ void summary_describe_clients(const struct summary *self, struct text *out) {
     }
 }
 
-void summary_describe_mishaps(const struct summary *self, const char *prefix, struct text *out) {
+void summary_describe_client_anomalies(const struct summary *self, const char *prefix,
+                                       struct text *out) {
     const struct client_summary *clients = client_summary(self);
     if (!self->counts_writes)
         return;
@@ -176,9 +178,9 @@ void summary_describe_mishaps(const struct summary *self, const char *prefix, st
     if (clients->restarts > 0)
         text_addf(out, "%s%s client%s exited and had to be started again\n", prefix,
                   short_count(clients->restarts).data, plural(clients->restarts));
-    if (clients->unanswered > 0)
+    if (clients->slow_writes > 0)
         text_addf(out, "%s%s write%s kept a client waiting for more than %s\n", prefix,
-                  short_count(clients->unanswered).data, plural(clients->unanswered),
+                  short_count(clients->slow_writes).data, plural(clients->slow_writes),
                   short_seconds(CLIENT_SILENT_US).data);
 }
 
@@ -193,15 +195,15 @@ void summary_describe_stale(const struct summary *self, struct text *out) {
 /* ---- JSON ---- */
 
 static const char *client_key(uint8_t client) {
-    return client == CLIENT_OUTSIDE ? OUTSIDE_NAME : node_name(client);
+    return client == CLIENT_EXTERNAL ? EXTERNAL_CLIENT_NAME : node_name(client);
 }
 
 /* Writes the member `clients`: the downtime of each, and their stale reads. */
-static void put_clients(struct writer *self, const struct summary *summary) {
+static void write_clients(struct writer *self, const struct summary *summary) {
     const struct client_summary *clients = client_summary(summary);
-    const struct stale_stretch *longest = &clients->longest_stale;
+    const struct stale_interval *longest = &clients->longest_stale;
     writer_begin(self, "clients", '{');
-    writer_put(self, "downtime_of", clients->has_outside_client ? OUTSIDE_NAME : "all");
+    writer_put(self, "downtime_of", clients->has_external_client ? EXTERNAL_CLIENT_NAME : "all");
     writer_begin(self, "downtime_us", '{');
     for (uint8_t client = 0; client < CLIENTS_MAX; client++) {
         if (clients->client_downtime_us[client] != SUMMARY_UNMEASURED)
@@ -224,21 +226,21 @@ static void put_clients(struct writer *self, const struct summary *summary) {
     writer_end(self);
 }
 
-void writer_lacks(struct writer *self, const struct writes *writes) {
-    if (set_is_empty(writes->read_apart))
+void writer_missing_writes(struct writer *self, const struct writes *writes) {
+    if (set_is_empty(writes->read_separately))
         return;
 
     writer_begin(self, "lacks", '{');
     for (uint8_t node = 0; node < NODES_MAX; node++) {
-        const struct write_lack *lack = &writes->node[node].lack;
-        if (!set_has(writes->read_apart, node))
+        const struct missing_writes *missing = &writes->node[node].missing;
+        if (!set_has(writes->read_separately, node))
             continue;
 
         writer_begin(self, node_name(node), '{');
-        writer_put(self, "count", lack->count);
-        if (lack->count > 0) {
-            writer_put(self, "from_us", lack->from_us);
-            writer_put(self, "until_us", lack->until_us);
+        writer_put(self, "count", missing->count);
+        if (missing->count > 0) {
+            writer_put(self, "from_us", missing->from_us);
+            writer_put(self, "until_us", missing->until_us);
         }
         writer_end(self);
     }
@@ -251,10 +253,10 @@ void writer_lacks(struct writer *self, const struct writes *writes) {
 static const struct summary_source by_writes = {
     .measure = measure,
     .split_brain_at = split_brain_at,
-    .follow = follow,
+    .collect_intervals = update_intervals,
     .longest_outage = state_write_outage,
-    .tell_stretches = tell_stretches,
-    .write_json = put_clients,
+    .list_intervals = report_intervals,
+    .write_json = write_clients,
 };
 
 const struct summary_source *client_summary_source(const struct state *state) {
@@ -262,12 +264,12 @@ const struct summary_source *client_summary_source(const struct state *state) {
 }
 
 bool client_summary_of_store(const struct state *state, int64_t now_us, struct summary *out) {
-    if (!system_state(state)->is_store || !state_is_ready(state))
+    if (!system_state(state)->has_store || !state_is_ready(state))
         return false;
 
     struct availability leaders = system_state(state)->store;
     availability_count_leaders(&leaders, state->separated_us, now_us);
-    *out = summary_by(&by_writes, state, &leaders, now_us);
+    *out = summary_from_source(&by_writes, state, &leaders, now_us);
     out->source = client_summary_source(state);
     return true;
 }

@@ -12,20 +12,20 @@ bool command_read_action(struct reader *in, char out[ACTION_NAME_BYTES]) {
     return reader_identifier(in, "the name of an action, in small letters", out, ACTION_NAME_BYTES);
 }
 
-static bool read_call(struct reader *in, struct command *out, struct unresolved *open) {
+static bool read_call(struct reader *in, struct command *out, struct unresolved *unresolved) {
     if (!command_read_action(in, system_command(out)->action))
         return false;
 
     struct reader ahead = *in;
     const char *skipped;
-    out->says_on = reader_any(&ahead, &skipped) && reader_is(&ahead, "on");
-    return command_read_nodes(in, out, open);
+    out->is_target_first = reader_any_word(&ahead, &skipped) && reader_word_equals(&ahead, "on");
+    return command_read_nodes(in, out, unresolved);
 }
 
-static void print_call(const struct command *command, const struct unresolved *open,
+static void print_call(const struct command *command, const struct unresolved *unresolved,
                        struct text *out) {
     text_addf(out, " %s", system_command(command)->action);
-    command_print_nodes(command, open, out);
+    command_print_nodes(command, unresolved, out);
 }
 
 /* A switchover completes nothing, also where it is written as `call resign`. */
@@ -33,34 +33,35 @@ static bool call_completes_revive(const struct command *command) {
     return !text_equal(system_command(command)->action, VERB_RESIGN);
 }
 
-static bool read_rule(struct reader *in, struct command *out, struct unresolved *open) {
-    return who_read(in, 0, open, &out->who) && packet_filter_read(in, out, open);
+static bool read_rule(struct reader *in, struct command *out, struct unresolved *unresolved) {
+    return node_list_read(in, 0, unresolved, &out->nodes) &&
+           packet_filter_read(in, out, unresolved);
 }
 
-static void print_rule(const struct command *command, const struct unresolved *open,
+static void print_rule(const struct command *command, const struct unresolved *unresolved,
                        struct text *out) {
-    who_print(command->who, open->who[0], out);
-    packet_filter_print(command, open, out);
+    node_list_print(command->nodes, unresolved->selectors[0], out);
+    packet_filter_print(command, unresolved, out);
 }
 
-static bool read_search(struct reader *in, struct command *out, struct unresolved *open) {
+static bool read_search(struct reader *in, struct command *out, struct unresolved *unresolved) {
     struct system_command *search = system_command(out);
-    if (!who_read(in, 0, open, &out->who) ||
-        !reader_quoted(in, search->sought, sizeof search->sought))
+    if (!node_list_read(in, 0, unresolved, &out->nodes) ||
+        !reader_quoted(in, search->search_text, sizeof search->search_text))
         return false;
 
     if (reader_word(in, "so-far"))
         search->search_span = SEARCH_SO_FAR;
     else if (reader_word(in, "lately"))
-        search->search_span = SEARCH_LATELY;
+        search->search_span = SEARCH_SINCE_COMMAND;
     return true;
 }
 
-static void print_search(const struct command *command, const struct unresolved *open,
+static void print_search(const struct command *command, const struct unresolved *unresolved,
                          struct text *out) {
     const struct system_command *search = system_command(command);
-    who_print(command->who, open->who[0], out);
-    reader_print_quoted(search->sought, out);
+    node_list_print(command->nodes, unresolved->selectors[0], out);
+    reader_print_quoted(search->search_text, out);
     if (search->search_span != SEARCH_ONWARD)
         text_add(out, search->search_span == SEARCH_SO_FAR ? " so-far" : " lately");
 }
@@ -73,49 +74,49 @@ const struct command_info system_commands[] = {
         .syntax = "crash-manager WHO...",
         .help = "only a real system's manager, such as Patroni, gets SIGKILL; `revive` starts it "
                 "again",
-        .shape = SHAPE_WHO,
+        .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_CRASH_SERVER] = {
         .word = "crash-server",
         .syntax = "crash-server WHO...",
         .help = "likewise only the database; its manager lives on",
-        .shape = SHAPE_WHO,
+        .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_PAUSE_MANAGER] = {
         .word = "pause-manager",
         .syntax = "pause-manager WHO...",
         .help = "only a real system's manager hangs",
-        .shape = SHAPE_WHO,
+        .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_PAUSE_SERVER] = {
         .word = "pause-server",
         .syntax = "pause-server WHO...",
         .help = "only its database hangs",
-        .shape = SHAPE_WHO,
+        .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_STOP_MANAGER] = {
         .word = "stop-manager",
         .syntax = "stop-manager WHO...",
         .help = "graceful shutdown of only its manager, until `revive`",
-        .shape = SHAPE_WHO,
+        .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_STOP_SERVER] = {
         .word = "stop-server",
         .syntax = "stop-server WHO...",
         .help = "likewise of only its database",
-        .shape = SHAPE_WHO,
+        .shape = SHAPE_NODES,
         .traits = NEEDS_LIVE_NODE,
     },
     [SYSTEM_COMMAND_CALL] = {
         .word = "call",
         .syntax = "call ACTION WHO... [to WHO]",
         .help = "runs an action of a real system's file inside the node, and waits for its end",
-        .shape = SHAPE_OWN,
+        .shape = SHAPE_CUSTOM,
         .traits = HAS_TARGET | NEEDS_LIVE_NODE,
         .read = read_call,
         .print = print_call,
@@ -126,28 +127,28 @@ const struct command_info system_commands[] = {
         .syntax = "block WHO... [PACKETS] [with WHO...]",
         .help = "a firewall drops packets until `heal`: all, or port N, vrrp, arp, icmp or "
                 "multicast; inbound or outbound, and reject, may follow",
-        .shape = SHAPE_OWN,
+        .shape = SHAPE_CUSTOM,
         .traits = HAS_PEERS,
         .read = read_rule,
         .print = print_rule,
-        .refusal = no_ports,
+        .unsupported_text = no_ports,
     },
     [SYSTEM_COMMAND_UNBLOCK] = {
         .word = "unblock",
         .syntax = "unblock WHO... [...]",
         .help = "ends the `block` that has the same words",
-        .shape = SHAPE_OWN,
+        .shape = SHAPE_CUSTOM,
         .traits = ENDS_FAULT | HAS_PEERS,
         .read = read_rule,
         .print = print_rule,
-        .refusal = no_ports,
+        .unsupported_text = no_ports,
     },
     [SYSTEM_COMMAND_RESET] = {
         .word = "reset",
         .syntax = "reset WHO WHO",
         .help = "the TCP connections between two nodes of a real system are reset, at both ends",
         .shape = SHAPE_PAIR,
-        .refusal = "only real systems have TCP connections to reset; `cut` makes a link fail",
+        .unsupported_text = "only real systems have TCP connections to reset; `cut` makes a link fail",
     },
     [SYSTEM_COMMAND_READ] = {
         .word = "read",
@@ -161,7 +162,7 @@ const struct command_info system_commands[] = {
         .word = "search-log",
         .syntax = "search-log WHO... \"TEXT\" [so-far|lately]",
         .help = "what `expect log` does: the trace gets the first line that has TEXT",
-        .shape = SHAPE_OWN,
+        .shape = SHAPE_CUSTOM,
         .traits = IS_PASSIVE | IS_UNLISTED,
         .read = read_search,
         .print = print_search,
@@ -177,7 +178,7 @@ const struct command_info system_commands[] = {
         .word = "check-members",
         .syntax = "check-members WHO...",
         .help = "what ends a run: those that are up and connected must become healthy",
-        .shape = SHAPE_WHO,
+        .shape = SHAPE_NODES,
         .traits = IS_PASSIVE | IS_UNLISTED | IS_IMPLICIT,
     },
 };
@@ -190,7 +191,8 @@ enum system_command_kind system_command_kind(const struct command *command) {
 }
 
 struct command system_command_make(enum system_command_kind kind) {
-    return (struct command){
-        .kind = COMMAND_OWN, .own_info = &system_commands[kind], .from = NODE_NONE, .to = NODE_NONE
-    };
+    return (struct command){ .kind = COMMAND_CUSTOM,
+                             .custom_info = &system_commands[kind],
+                             .from = NODE_NONE,
+                             .to = NODE_NONE };
 }

@@ -10,12 +10,12 @@
 
 #define FAILOVER_MAX_US (3600 * US_PER_S)
 
-const char *const setting_source_words[SETTING_SOURCES] = { "read", "given", "overridden",
+const char *const setting_source_names[SETTING_SOURCES] = { "read", "given", "overridden",
                                                             "derived" };
 
 /* Copies the text up to `separator` or the end of the line, and moves *at past that separator. */
-static void take_field(const char **at, char separator, char *out, size_t bytes) {
-    struct text field = text_in(out, bytes);
+static void parse_field(const char **at, char separator, char *out, size_t bytes) {
+    struct text field = text_init(out, bytes);
     const size_t length = strcspn(*at, (const char[]){ separator, '\n', '\0' });
     text_add_n(&field, *at, length);
     *at += length + ((*at)[length] == separator);
@@ -42,7 +42,7 @@ bool node_lines_next(const char **at, struct node_line *out) {
     for (out->nodes = SET_EMPTY; **at >= 'A' && **at < 'A' + NODES_MAX; (*at)++)
         out->nodes = set_with(out->nodes, (uint8_t)(**at - 'A'));
     *at += **at == '\t';
-    take_field(at, '\n', out->text, sizeof out->text);
+    parse_field(at, '\n', out->text, sizeof out->text);
     return true;
 }
 
@@ -60,7 +60,7 @@ bool node_lines_add(char *lines, size_t bytes, struct node_set nodes, const char
 
 /* ---- scopes ---- */
 
-struct node_set config_take_scope(const char **argument) {
+struct node_set config_parse_scope(const char **argument) {
     struct node_set nodes = SET_EMPTY;
     for (const char *at = *argument; at[0] >= 'A' && at[0] < 'A' + NODES_MAX; at += strlen("A,")) {
         nodes = set_with(nodes, (uint8_t)(at[0] - 'A'));
@@ -82,21 +82,21 @@ bool config_changes_next(const char **at, struct change_group *out) {
     if (**at == '\0')
         return false;
 
-    take_field(at, '\t', out->reason, sizeof out->reason);
-    take_field(at, '\t', out->file, sizeof out->file);
+    parse_field(at, '\t', out->reason, sizeof out->reason);
+    parse_field(at, '\t', out->file, sizeof out->file);
     out->names = *at;
     *at += strcspn(*at, "\n");
     return true;
 }
 
-bool change_group_next_name(struct change_group *self, char name[CHANGE_WORD_BYTES]) {
-    take_field(&self->names, '\t', name, CHANGE_WORD_BYTES);
+bool change_group_next_name(struct change_group *self, char name[CHANGE_FIELD_BYTES]) {
+    parse_field(&self->names, '\t', name, CHANGE_FIELD_BYTES);
     return name[0] != '\0';
 }
 
-static bool has_name(struct change_group group, const char *wanted) {
-    for (char name[CHANGE_WORD_BYTES]; change_group_next_name(&group, name);) {
-        if (text_equal(name, wanted))
+static bool has_name(struct change_group group, const char *expected) {
+    for (char name[CHANGE_FIELD_BYTES]; change_group_next_name(&group, name);) {
+        if (text_equal(name, expected))
             return true;
     }
 
@@ -105,7 +105,7 @@ static bool has_name(struct change_group group, const char *wanted) {
 
 void config_changes_add(struct config_changes *self, enum change_kind kind, const char *change) {
     struct change_group added, group;
-    char name[CHANGE_WORD_BYTES], *lines = self->lines[kind];
+    char name[CHANGE_FIELD_BYTES], *lines = self->lines[kind];
     if (!config_changes_next(&change, &added) || !change_group_next_name(&added, name))
         return;
 
@@ -126,17 +126,17 @@ void config_changes_add(struct config_changes *self, enum change_kind kind, cons
 
 /* ---- settings ---- */
 
-static void take_setting(struct server_settings *self, const struct event *event) {
+static void add_setting(struct server_settings *self, const struct event *event) {
     const enum setting_source source = system_event(event)->setting_source;
     if (source != SOURCE_DERIVED) {
         self->unlisted += !node_lines_add(self->lines[source], sizeof self->lines[source],
-                                          set_of(event->node), event->own_text);
+                                          set_of(event->node), event->custom_text);
         return;
     }
 
-    const char *value = event->own_text + strlen(SETTING_FAILOVER_NAME "=");
+    const char *value = event->custom_text + strlen(SETTING_FAILOVER_NAME "=");
     int64_t failover_us;
-    if (text_starts(event->own_text, SETTING_FAILOVER_NAME "=") &&
+    if (text_starts_with(event->custom_text, SETTING_FAILOVER_NAME "=") &&
         text_parse_duration(value, strlen(value), &failover_us))
         self->failover_us = time_max(self->failover_us, time_min(failover_us, FAILOVER_MAX_US));
 }
@@ -149,12 +149,12 @@ void server_settings_event(struct server_settings *self, const struct event *eve
     if (event->kind == EVENT_START) {
         self->has_current_version = set_without(self->has_current_version, node);
     } else if (system_event_kind(event) == SYSTEM_EVENT_SETTING) {
-        take_setting(self, event);
+        add_setting(self, event);
     } else if (system_event_kind(event) == SYSTEM_EVENT_VERSION) {
         self->has_current_version = set_with(self->has_current_version, node);
-        text_copy(self->version[node], NAME_BYTES, event->own_text);
+        text_copy(self->version[node], NAME_BYTES, event->custom_text);
         if (self->first_version[node][0] == '\0')
-            text_copy(self->first_version[node], NAME_BYTES, event->own_text);
+            text_copy(self->first_version[node], NAME_BYTES, event->custom_text);
     }
 }
 
@@ -163,7 +163,7 @@ void server_settings_describe_event(const struct event *event, struct text *out)
                                                         "has overridden", "needs" };
     const bool is_version = system_event_kind(event) == SYSTEM_EVENT_VERSION;
     text_addf(out, "%s %s %s", node_name(event->node),
-              is_version ? "runs" : verbs[system_event(event)->setting_source], event->own_text);
+              is_version ? "runs" : verbs[system_event(event)->setting_source], event->custom_text);
 }
 
 bool server_settings_next(const char **at, struct server_setting *out) {
@@ -173,14 +173,14 @@ bool server_settings_next(const char **at, struct server_setting *out) {
 
     const char *text = line.text;
     out->nodes = line.nodes;
-    take_field(&text, '=', out->name, sizeof out->name);
+    parse_field(&text, '=', out->name, sizeof out->name);
     text_copy(out->value, sizeof out->value, text);
     return true;
 }
 
 bool server_settings_differ(const struct server_settings *self, const char *name) {
     struct server_setting first = { .name = "" }, setting;
-    for (enum setting_source source = 0; source <= SOURCE_GIVEN; source++) {
+    for (enum setting_source source = 0; source <= SOURCE_CONFIGURED; source++) {
         for (const char *at = self->lines[source]; server_settings_next(&at, &setting);) {
             if (!text_equal(setting.name, name))
                 continue;
@@ -227,12 +227,12 @@ void versions_describe(const char versions[NODES_MAX][NAME_BYTES], struct text *
 
 /* Returns whether some node has one of `values`, which are separated by `|`, or with is_negated
  * whether some node has none of them. */
-static bool meets(const struct server_settings *self, const char *name, const char *values,
-                  bool is_negated) {
+static bool setting_matches(const struct server_settings *self, const char *name,
+                            const char *values, bool is_negated) {
     const char *list = text_temp("|%s|", values);
     struct server_setting setting;
     bool is_reported = false;
-    for (enum setting_source source = 0; source <= SOURCE_GIVEN; source++) {
+    for (enum setting_source source = 0; source <= SOURCE_CONFIGURED; source++) {
         for (const char *at = self->lines[source]; server_settings_next(&at, &setting);) {
             if (!text_equal(setting.name, name))
                 continue;
@@ -254,7 +254,7 @@ static bool strip_conditions(const struct server_settings *self, char *clause) {
 
         const bool is_negated = sign[-1] == '!';
         open[-1] = sign[is_negated ? -1 : 0] = *close = '\0';
-        if (!meets(self, open + 1, sign + 1, is_negated))
+        if (!setting_matches(self, open + 1, sign + 1, is_negated))
             return false;
     }
 

@@ -21,15 +21,15 @@
 #include "systems/subject/trace/configuration.h"
 #include "systems/subject/trace/writes.h"
 
-const char *const fence_action_words[FENCE_ACTION_COUNT] = { "off", "reboot", "on" };
+const char *const fence_action_names[FENCE_ACTION_COUNT] = { "off", "reboot", "on" };
 
 static void describe_read(const struct event *event, struct text *out) {
-    const struct system_event *own = system_event(event);
-    text_addf(out, "the writes up to %s are ", short_seconds(own->checked_until_us).data);
-    if (set_is_empty(own->readers))
+    const struct system_event *payload = system_event(event);
+    text_addf(out, "the writes up to %s are ", short_seconds(payload->checked_until_us).data);
+    if (set_is_empty(payload->readers))
         text_add(out, "counted");
     else
-        text_addf(out, "read back, through %s", short_set(own->readers).data);
+        text_addf(out, "read back, through %s", short_set(payload->readers).data);
 }
 
 static void describe_repeated(const struct event *event, struct text *out) {
@@ -39,7 +39,7 @@ static void describe_repeated(const struct event *event, struct text *out) {
 static void describe_client_exit(const struct event *event, struct text *out) {
     text_addf(out, "%s exits with %d, and is started again%s%s",
               client_name(client_of_node(event->node)).data, system_event(event)->exit_status,
-              event->own_text[0] != '\0' ? ": " : "", event->own_text);
+              event->custom_text[0] != '\0' ? ": " : "", event->custom_text);
 }
 
 static void describe_client_silent(const struct event *event, struct text *out) {
@@ -53,11 +53,11 @@ static void describe_fence(const struct event *event, struct text *out) {
               fence->fence_action == FENCE_ON ? "powers on" : "fences",
               fence->fenced_by == event->node ? "itself" : node_name(event->node));
     if (fence->fence_action != FENCE_ON)
-        text_addf(out, " (%s)", fence_action_words[fence->fence_action]);
+        text_addf(out, " (%s)", fence_action_names[fence->fence_action]);
 }
 
 static void describe_exec(const struct event *event, struct text *out) {
-    text_addf(out, "exec on %s: %s", node_name(event->node), event->own_text);
+    text_addf(out, "exec on %s: %s", node_name(event->node), event->custom_text);
 }
 
 static void describe_impact(const struct event *event, struct text *out) {
@@ -70,11 +70,11 @@ static void describe_impact(const struct event *event, struct text *out) {
 union event_layout {
     struct event event;
     struct {
-        char before[offsetof(struct event, own)];
-        struct system_event ours;
+        char before_payload[offsetof(struct event, private_data)];
+        struct system_event payload;
     };
     struct {
-        char before_text[offsetof(struct event, own_text)];
+        char before_text[offsetof(struct event, custom_text)];
         union {
             struct work_line line;
             struct app_status status;
@@ -86,15 +86,15 @@ union event_layout {
 #define RECORD union event_layout
 #define NODE FIELD("node", NODE, event.node, ALWAYS)
 #define CLIENT FIELD("node", NODE_OR_NULL, event.node, ALWAYS) /* null: the outside client */
-#define APP_SOURCE RANGE("source", ours.app_source, 0, APP_REQUESTS, SET)
+#define APP_SOURCE RANGE("source", payload.app_source, 0, APP_REQUESTS, SET)
 #define WRITES                                                                                     \
-    CLIENT, FIELD("by_leader", BOOL, ours.by_leader, ALWAYS),                                      \
-        NUMBER("count", ours.write_count, ALWAYS),                                                 \
+    CLIENT, FIELD("by_leader", BOOL, payload.by_leader, ALWAYS),                                   \
+        NUMBER("count", payload.write_count, ALWAYS),                                              \
         POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),                                      \
         POSITIVE_TIME("until_us", event.span_until_us, ALWAYS)
 
 static const char *const work_kinds[] = { "works", "begins", "ends" };
-static const char *const job_pasts[] = { "new", "begun", "finished", "repeated" };
+static const char *const job_statuses[] = { "new", "begun", "finished", "repeated" };
 static const char *const search_results[SEARCH_RESULT_COUNT] = { "open", "found", "absent",
                                                                  "incomplete" };
 static const char *const comparison_results[COMPARISON_RESULT_COUNT] = { "pending",   "equal",
@@ -109,10 +109,10 @@ static const char *const component_changes[COMPONENT_CHANGE_COUNT] = {
 };
 static const struct json_field component_event[] = {
     NODE,
-    WORD("change", ours.component_change, component_changes, , ALWAYS),
-    NUMBER("processes", ours.process_count, SET),
-    NUMBER("status", ours.action_status, SET),
-    FIELD("line", TEXT, event.own_text, SET),
+    WORD("change", payload.component_change, component_changes, , ALWAYS),
+    NUMBER("processes", payload.process_count, SET),
+    NUMBER("status", payload.action_status, SET),
+    FIELD("line", TEXT, event.custom_text, SET),
     { .name = NULL },
 };
 
@@ -132,11 +132,11 @@ const struct event_info system_events[] = {
     },
     [SYSTEM_EVENT_READ] = {
         .name = "read",
-        .traits = OF_RING,
+        .traits = IS_CLUSTER_WIDE,
         .help = "clients have read back the acknowledged writes",
-        .fields = FIELDS(FIELD("readers", SET, ours.readers, ALWAYS),
-                         POSITIVE_TIME("until_us", ours.checked_until_us, ALWAYS),
-                         NUMBER("lookups", ours.read_count, SET)),
+        .fields = FIELDS(FIELD("readers", SET, payload.readers, ALWAYS),
+                         POSITIVE_TIME("until_us", payload.checked_until_us, ALWAYS),
+                         NUMBER("lookups", payload.read_count, SET)),
         .describe = describe_read,
     },
     [SYSTEM_EVENT_SERVED] = {
@@ -144,37 +144,37 @@ const struct event_info system_events[] = {
         .traits = IS_ROUTINE,
         .help = "the acknowledged or lost writes of one client",
         .fields = FIELDS(CLIENT,
-                         NUMBER("count", ours.write_count, ALWAYS),
+                         NUMBER("count", payload.write_count, ALWAYS),
                          POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
                          POSITIVE_TIME("until_us", event.span_until_us, ALWAYS),
-                         POSITIVE_TIME("asked_us", ours.asked_us, SET),
-                         FIELD("lost", BOOL, ours.is_lost, SET)),
+                         POSITIVE_TIME("asked_us", payload.requested_us, SET),
+                         FIELD("lost", BOOL, payload.is_lost, SET)),
         .describe = writes_describe_event,
     },
     [SYSTEM_EVENT_STALE] = {
         .name = "stale",
         .help = "reads lacked a write that was acknowledged before, and is kept",
         .fields = FIELDS(CLIENT,
-                         FIELD("server", NODE_OR_NULL, ours.server, ALWAYS),
-                         NUMBER("count", ours.read_count, ALWAYS),
+                         FIELD("server", NODE_OR_NULL, payload.server, ALWAYS),
+                         NUMBER("count", payload.read_count, ALWAYS),
                          POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
                          POSITIVE_TIME("until_us", event.span_until_us, ALWAYS)),
         .describe = stale_describe_event,
     },
-    [SYSTEM_EVENT_LACKS] = {
+    [SYSTEM_EVENT_MISSING_WRITES] = {
         .name = "lacks",
         .help = "one of several leaders was read back on its own",
         .fields = FIELDS(NODE,
-                         NUMBER("count", ours.write_count, ALWAYS),
+                         NUMBER("count", payload.write_count, ALWAYS),
                          POSITIVE_TIME("from_us", event.span_from_us, SET),
                          POSITIVE_TIME("until_us", event.span_until_us, SET)),
         .describe = writes_describe_event,
     },
     [SYSTEM_EVENT_REPEATED] = {
         .name = "repeated",
-        .traits = OF_RING,
+        .traits = IS_CLUSTER_WIDE,
         .help = "writes were carried out more than once",
-        .fields = FIELDS(NUMBER("count", ours.write_count, ALWAYS)),
+        .fields = FIELDS(NUMBER("count", payload.write_count, ALWAYS)),
         .describe = describe_repeated,
     },
     [SYSTEM_EVENT_COMPARED] = {
@@ -182,27 +182,27 @@ const struct event_info system_events[] = {
         .traits = IS_ROUTINE,
         .help = "a member's own data was compared with the leader's",
         .fields = FIELDS(NODE,
-                         WORD("result", ours.comparison_result, comparison_results, , ALWAYS),
-                         NUMBER("count", ours.write_count, SET),
-                         NUMBER("missing", ours.missing_count, SET),
-                         NUMBER("extra", ours.extra_count, SET),
-                         FIELD("line", TEXT, event.own_text, SET)),
+                         WORD("result", payload.comparison_result, comparison_results, , ALWAYS),
+                         NUMBER("count", payload.write_count, SET),
+                         NUMBER("missing", payload.missing_count, SET),
+                         NUMBER("extra", payload.extra_count, SET),
+                         FIELD("line", TEXT, event.custom_text, SET)),
         .describe = health_describe_event,
     },
     [SYSTEM_EVENT_SERVER_EXIT] = {
         .name = "server_exit",
         .help = "a server exited by itself; its node stays up unless its disk has failed",
         .fields = FIELDS(NODE,
-                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
-                         FIELD("line", TEXT, event.own_text, SET)),
+                         RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
+                         FIELD("line", TEXT, event.custom_text, SET)),
         .describe = health_describe_event,
     },
     [SYSTEM_EVENT_CLIENT_EXIT] = {
         .name = "client_exit",
         .help = "a client ended by itself, and is started again",
         .fields = FIELDS(CLIENT,
-                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
-                         FIELD("line", TEXT, event.own_text, SET)),
+                         RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
+                         FIELD("line", TEXT, event.custom_text, SET)),
         .describe = describe_client_exit,
     },
     [SYSTEM_EVENT_CLIENT_SILENT] = {
@@ -214,7 +214,7 @@ const struct event_info system_events[] = {
     [SYSTEM_EVENT_EXEC] = {
         .name = "exec",
         .help = "`ringleader exec` began a command inside a node of a real system",
-        .fields = FIELDS(NODE, FIELD("command", TEXT, event.own_text, ALWAYS)),
+        .fields = FIELDS(NODE, FIELD("command", TEXT, event.custom_text, ALWAYS)),
         .describe = describe_exec,
     },
     [SYSTEM_EVENT_IMPACT] = {
@@ -222,18 +222,18 @@ const struct event_info system_events[] = {
         .traits = IS_ROUTINE,
         .help = "what a fault has done to a node of a real system",
         .fields = FIELDS(NODE,
-                         WORD("impact", ours.impact, impact_names, , ALWAYS),
-                         NUMBER("count", ours.impact_count, ALWAYS)),
+                         WORD("impact", payload.impact, impact_names, , ALWAYS),
+                         NUMBER("count", payload.impact_count, ALWAYS)),
         .describe = describe_impact,
     },
     [SYSTEM_EVENT_ACTION] = {
         .name = "action",
         .help = "an action of a real system's file began or ended",
         .fields = FIELDS(NODE,
-                         FIELD("name", TEXT, event.own_name, ALWAYS),
-                         WORD("stage", ours.action_stage, action_stages, , ALWAYS),
-                         NUMBER("status", ours.action_status, SET),
-                         FIELD("line", TEXT, event.own_text, SET)),
+                         FIELD("name", TEXT, event.custom_name, ALWAYS),
+                         WORD("stage", payload.action_stage, action_stages, , ALWAYS),
+                         NUMBER("status", payload.action_status, SET),
+                         FIELD("line", TEXT, event.custom_text, SET)),
         .describe = action_describe_event,
     },
     [SYSTEM_EVENT_MANAGER] = {
@@ -252,16 +252,16 @@ const struct event_info system_events[] = {
         .name = "fence",
         .help = "a real system has switched the power of one of its nodes",
         .fields = FIELDS(NODE,
-                         FIELD("by", NODE, ours.fenced_by, ALWAYS),
-                         WORD("action", ours.fence_action, fence_action_words, , ALWAYS)),
+                         FIELD("by", NODE, payload.fenced_by, ALWAYS),
+                         WORD("action", payload.fence_action, fence_action_names, , ALWAYS)),
         .describe = describe_fence,
     },
     [SYSTEM_EVENT_SEARCHED] = {
         .name = "searched",
         .help = "what `search-log` has found",
         .fields = FIELDS(FIELD("node", NODE_OR_NULL, event.node, ALWAYS),
-                         WORD("result", ours.search_result, search_results, , ALWAYS),
-                         FIELD("line", TEXT, event.own_text, SET)),
+                         WORD("result", payload.search_result, search_results, , ALWAYS),
+                         FIELD("line", TEXT, event.custom_text, SET)),
         .describe = log_search_describe_event,
     },
     [SYSTEM_EVENT_LOG] = {
@@ -270,13 +270,13 @@ const struct event_info system_events[] = {
         .help = "a line of a node's log that a rule matches, or else one of its last lines",
         .fields = FIELDS(NODE,
                          FIELD("line", TEXT, logged.text, ALWAYS),
-                         NUMBER("count", ours.line_count, ALWAYS),
-                         WORD("match", ours.match_class, match_class_names, , SET),
-                         FIELD("rules", TEXT, event.own_name, SET),
+                         NUMBER("count", payload.line_count, ALWAYS),
+                         WORD("match", payload.match_class, match_class_names, , SET),
+                         FIELD("rules", TEXT, event.custom_name, SET),
                          FIELD("problem", TEXT, logged.problem, SET),
-                         FIELD("peer", NODE_OR_NULL, ours.peer, ALWAYS),
-                         NUMBER("key", ours.line_key, SET),
-                         NUMBER("min_count", ours.min_lines, SET)),
+                         FIELD("peer", NODE_OR_NULL, payload.peer, ALWAYS),
+                         NUMBER("key", payload.line_key, SET),
+                         NUMBER("min_count", payload.min_lines, SET)),
         .describe = log_quotes_describe_event,
     },
     [SYSTEM_EVENT_SETTING] = {
@@ -284,15 +284,15 @@ const struct event_info system_events[] = {
         .traits = IS_ROUTINE,
         .help = "a setting of a real system's node, once the cluster has formed",
         .fields = FIELDS(NODE,
-                         WORD("source", ours.setting_source, setting_source_words, , ALWAYS),
-                         FIELD("setting", TEXT, event.own_text, ALWAYS)),
+                         WORD("source", payload.setting_source, setting_source_names, , ALWAYS),
+                         FIELD("setting", TEXT, event.custom_text, ALWAYS)),
         .describe = server_settings_describe_event,
     },
     [SYSTEM_EVENT_VERSION] = {
         .name = "version",
         .traits = IS_ROUTINE,
         .help = "the version that a real system's node runs",
-        .fields = FIELDS(NODE, FIELD("runs", TEXT, event.own_text, ALWAYS)),
+        .fields = FIELDS(NODE, FIELD("runs", TEXT, event.custom_text, ALWAYS)),
         .describe = server_settings_describe_event,
     },
     [SYSTEM_EVENT_WORK] = {
@@ -300,15 +300,15 @@ const struct event_info system_events[] = {
         .traits = IS_ROUTINE,
         .help = "a service printed a line of work, or of its beginning or end",
         .fields = FIELDS(NODE,
-                         WORD("matches", ours.work_kind, work_kinds, , ALWAYS),
-                         POSITIVE_TIME("printed_us", ours.printed_us, ALWAYS),
-                         FIELD("lock", TEXT, event.own_name, SET),
+                         WORD("matches", payload.work_kind, work_kinds, , ALWAYS),
+                         POSITIVE_TIME("printed_us", payload.printed_us, ALWAYS),
+                         FIELD("lock", TEXT, event.custom_name, SET),
                          FIELD("job", TEXT, line.job, SET),
-                         WORD("job_was", ours.job_past, job_pasts, , SET),
-                         FIELD("finished_by", SET, ours.finished_by, SET),
+                         WORD("job_was", payload.job_status, job_statuses, , SET),
+                         FIELD("finished_by", SET, payload.finished_by, SET),
                          FIELD("token", TEXT, line.token, SET),
                          FIELD("line", TEXT, line.text, ALWAYS),
-                         NUMBER("merged", ours.merged_lines, SET)),
+                         NUMBER("merged", payload.merged_lines, SET)),
         .describe = work_describe_event,
     },
     [SYSTEM_EVENT_EXIT] = {
@@ -316,17 +316,17 @@ const struct event_info system_events[] = {
         .traits = ENDS_PROCESS,
         .help = "a service ended by itself, and is started again",
         .fields = FIELDS(NODE,
-                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
-                         POSITIVE_TIME("exited_us", ours.printed_us, ALWAYS),
-                         FIELD("line", TEXT, event.own_text, SET)),
+                         RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
+                         POSITIVE_TIME("exited_us", payload.printed_us, ALWAYS),
+                         FIELD("line", TEXT, event.custom_text, SET)),
         .describe = work_describe_event,
     },
-    [SYSTEM_EVENT_UNANSWERED] = {
+    [SYSTEM_EVENT_STORE_WAIT] = {
         .name = "unanswered",
         .help = "a service's request to its store has no answer, or no longer waits",
         .fields = FIELDS(NODE,
                          POSITIVE_TIME("from_us", event.span_from_us, ALWAYS),
-                         FIELD("ended", BOOL, event.ended, SET)),
+                         FIELD("ended", BOOL, event.has_exited, SET)),
         .describe = work_describe_event,
     },
     [SYSTEM_EVENT_APP_SERVED] = {
@@ -335,8 +335,8 @@ const struct event_info system_events[] = {
         .help = "a process of the application (0 to 7) printed lines of --works or --ends, or a "
                 "--request (8) succeeded",
         .fields = FIELDS(APP_SOURCE,
-                         NUMBER("count", ours.app_count, ALWAYS),
-                         POSITIVE_TIME("served_us", ours.printed_us, ALWAYS)),
+                         NUMBER("count", payload.app_count, ALWAYS),
+                         POSITIVE_TIME("served_us", payload.printed_us, ALWAYS)),
         .describe = app_describe_event,
     },
     [SYSTEM_EVENT_APP_ERROR] = {
@@ -344,27 +344,27 @@ const struct event_info system_events[] = {
         .traits = IS_ROUTINE,
         .help = "a process of the application printed recurring errors, or a --request failed",
         .fields = FIELDS(APP_SOURCE,
-                         NUMBER("count", ours.app_count, ALWAYS),
-                         POSITIVE_TIME("failed_us", ours.printed_us, ALWAYS)),
+                         NUMBER("count", payload.app_count, ALWAYS),
+                         POSITIVE_TIME("failed_us", payload.printed_us, ALWAYS)),
         .describe = app_describe_event,
     },
     [SYSTEM_EVENT_APP_STATUS] = {
         .name = "app_status",
         .traits = IS_ROUTINE,
         .help = "what is seen of the application, twice a second",
-        .fields = FIELDS(POSITIVE_TIME("until_us", ours.printed_us, ALWAYS),
+        .fields = FIELDS(POSITIVE_TIME("until_us", payload.printed_us, ALWAYS),
                          FIELD("blocked", SET, status.connections.blocked, SET),
                          NUMBER("blocked_ms", status.connections.blocked_ms, SET),
                          FIELD("open", SET, status.connections.open, SET),
                          FIELD("idle", SET, status.connections.idle, SET),
                          FIELD("in_use", SET, status.connections.in_use, SET),
                          FIELD("connecting", SET, status.connections.connecting, SET),
-                         FIELD("answering", SET, status.connections.answering, SET),
+                         FIELD("answering", SET, status.connections.responding, SET),
                          FIELD("kept_by_proxy", SET, status.connections.kept_by_proxy, SET),
                          FIELD("one_address", BOOL, status.connections.has_one_address, SET),
-                         FIELD("intermediary", TEXT, event.own_name, SET),
+                         FIELD("intermediary", TEXT, event.custom_name, SET),
                          FIELD("line", TEXT, status.error, SET),
-                         FIELD("of_request", BOOL, ours.is_of_request, SET),
+                         FIELD("of_request", BOOL, payload.is_of_request, SET),
                          FIELD("oldest_job", TEXT, status.oldest_job, SET)),
         .describe = app_describe_event,
     },
@@ -373,27 +373,27 @@ const struct event_info system_events[] = {
         .traits = IS_ROUTINE,
         .help = "a process of the application began or ended a job",
         .fields = FIELDS(APP_SOURCE,
-                         WORD("matches", ours.work_kind, work_kinds, , ALWAYS),
-                         POSITIVE_TIME("printed_us", ours.printed_us, ALWAYS),
+                         WORD("matches", payload.work_kind, work_kinds, , ALWAYS),
+                         POSITIVE_TIME("printed_us", payload.printed_us, ALWAYS),
                          FIELD("job", TEXT, line.job, ALWAYS),
-                         WORD("job_was", ours.job_past, job_pasts, , SET),
-                         NUMBER("number", ours.job_number, SET)),
+                         WORD("job_was", payload.job_status, job_statuses, , SET),
+                         NUMBER("number", payload.job_number, SET)),
         .describe = app_describe_event,
     },
     [SYSTEM_EVENT_APP_EXIT] = {
         .name = "app_exit",
-        .traits = OF_RING,
+        .traits = IS_CLUSTER_WIDE,
         .help = "a process of the application ended by itself, and is started again",
         .fields = FIELDS(APP_SOURCE,
-                         RANGE("status", ours.exit_status, 0, UINT8_MAX, ALWAYS),
-                         POSITIVE_TIME("exited_us", ours.printed_us, ALWAYS),
-                         FIELD("line", TEXT, event.own_text, SET)),
+                         RANGE("status", payload.exit_status, 0, UINT8_MAX, ALWAYS),
+                         POSITIVE_TIME("exited_us", payload.printed_us, ALWAYS),
+                         FIELD("line", TEXT, event.custom_text, SET)),
         .describe = app_describe_event,
     },
 };
 #undef RECORD
 
 void system_event_make(struct event *out, int64_t t_us, enum system_event_kind kind, uint8_t node) {
-    make_event(out, t_us, EVENT_OWN, node);
-    out->own_info = &system_events[kind];
+    make_event(out, t_us, EVENT_CUSTOM, node);
+    out->custom_info = &system_events[kind];
 }

@@ -8,7 +8,7 @@
 
 extern const struct json_field system_setup_fields[];
 
-/* See wrote_header() and check_header() in struct subject_trace. */
+/* See matches_header() and check_header() in struct subject_trace. */
 bool system_wrote_header(const struct trace_header *header);
 bool service_wrote_header(const struct trace_header *header);
 const char *system_check_header(const struct trace_header *header);

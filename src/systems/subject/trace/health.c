@@ -26,10 +26,10 @@ const char *const health_method_names[HEALTH_METHOD_COUNT] = { "role", "local-re
 /* ---- folding ---- */
 
 static void on_compared(struct member_health *self, const struct event *event) {
-    const struct system_event *own = system_event(event);
-    const enum comparison_result result = own->comparison_result;
+    const struct system_event *payload = system_event(event);
+    const enum comparison_result result = payload->comparison_result;
     const bool is_catching_up =
-        result == COMPARISON_DIFFERENT && own->missing_count < self->missing;
+        result == COMPARISON_DIFFERENT && payload->missing_count < self->missing;
     if (result == COMPARISON_PENDING || comparison_is_match(result) || is_catching_up)
         self->failures = 0;
     else if (self->failures++ == 0)
@@ -41,17 +41,17 @@ static void on_compared(struct member_health *self, const struct event *event) {
         self->method = result == COMPARISON_IN_SYNC ? HEALTH_BY_STATUS : HEALTH_BY_ROLE;
 
     self->result = result;
-    self->compared = own->write_count;
-    self->missing = own->missing_count;
-    self->extra = own->extra_count;
+    self->compared = payload->write_count;
+    self->missing = payload->missing_count;
+    self->extra = payload->extra_count;
     if (self->exits == 0)
-        text_copy(self->reason, sizeof self->reason, event->own_text);
+        text_copy(self->reason, sizeof self->reason, event->custom_text);
 }
 
 static void on_server_exit(struct member_health *self, const struct event *event) {
     self->exits++;
     self->exit_status = system_event(event)->exit_status;
-    text_copy(self->reason, sizeof self->reason, event->own_text);
+    text_copy(self->reason, sizeof self->reason, event->custom_text);
 }
 
 static void on_command(struct health *self, const struct event *event) {
@@ -67,7 +67,7 @@ void health_fold(struct state *state, const struct event *event) {
     struct health *self = &system_state(state)->health;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (text_equal(state->node[node].role_name, ROLE_NAME_BACKOFF) &&
-            set_has(state_awake(state), node))
+            set_has(state_running(state), node))
             self->backoff_us = event->t_us;
     }
 
@@ -89,7 +89,7 @@ void health_fold(struct state *state, const struct event *event) {
     } else if (system_event_kind(event) == SYSTEM_EVENT_SERVER_EXIT) {
         on_server_exit(member, event);
     } else if (event->kind == EVENT_START ||
-               (event->kind == EVENT_ROLE && !role_is_unanswered(event->role_name) &&
+               (event->kind == EVENT_ROLE && !role_is_unresponsive(event->role_name) &&
                 !text_equal(event->role_name, ROLE_NAME_EXITED))) {
         member->exits = 0;
     }
@@ -102,8 +102,8 @@ struct command health_compare_command(void) {
 }
 
 bool health_role_holds_data(const char *role) {
-    return standing_after(STANDING_FULL, role) == STANDING_FULL || text_equal(role, "learner") ||
-           text_equal(role, "observer");
+    return voter_status_from_role(VOTER_STATUS_FULL, role) == VOTER_STATUS_FULL ||
+           text_equal(role, "learner") || text_equal(role, "observer");
 }
 
 const struct member_health *health_of(const struct state *state, uint8_t node) {
@@ -116,19 +116,19 @@ static bool needs_comparison(const struct state *state, uint8_t node) {
            health_role_holds_data(state->node[node].role_name);
 }
 
-struct node_set health_unready(const struct state *state, struct node_set who, int64_t now_us) {
-    struct node_set found = set_or(state->partly_down, state->partly_paused);
+struct node_set health_unready(const struct state *state, struct node_set nodes, int64_t now_us) {
+    struct node_set found = set_union(state->partly_down, state->partly_paused);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         if (recovery_unready_reason(state, node, now_us) != NULL)
             found = set_with(found, node);
     }
 
-    return set_and(found, who);
+    return set_intersect(found, nodes);
 }
 
-struct node_set health_unhealthy(const struct state *state, struct node_set who, int64_t since_us,
+struct node_set health_unhealthy(const struct state *state, struct node_set nodes, int64_t since_us,
                                  int64_t now_us) {
-    struct node_set found = health_unready(state, who, now_us);
+    struct node_set found = health_unready(state, nodes, now_us);
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
         const struct member_health *member = health_of(state, node);
         const bool matches =
@@ -137,7 +137,7 @@ struct node_set health_unhealthy(const struct state *state, struct node_set who,
             found = set_with(found, node);
     }
 
-    return set_and(found, who);
+    return set_intersect(found, nodes);
 }
 
 static bool has_exited(const struct state *state, uint8_t id) {
@@ -172,11 +172,11 @@ struct node_set health_broken(const struct state *state, int64_t now_us) {
 
 bool health_client_is_starved(const struct state *state, uint8_t client) {
     const struct client_writes *clients = system_state(state)->writes.client;
-    const int64_t unserved_us = time_max(clients[client].last_us, state->disturbed_us);
+    const int64_t unserved_since_us = time_max(clients[client].last_us, state->disturbed_us);
     const struct node_set majority = state_connected(state);
     for (uint8_t other = 0; other < CLIENTS_MAX; other++) {
-        const int64_t from_us = time_max(unserved_us, clients[other].unbroken_us);
-        if ((other == CLIENT_OUTSIDE || set_has(majority, other)) &&
+        const int64_t from_us = time_max(unserved_since_us, clients[other].streak_start_us);
+        if ((other == CLIENT_EXTERNAL || set_has(majority, other)) &&
             clients[other].last_us >= time_plus(from_us, HEALTH_PERSISTENT_US))
             return true;
     }
@@ -187,7 +187,7 @@ bool health_client_is_starved(const struct state *state, uint8_t client) {
 int64_t health_backoff_extension_us(const struct state *state, const struct trace_header *header,
                                     int64_t from_us) {
     const int64_t waited_us = time_minus(system_state(state)->health.backoff_us, from_us);
-    if (system_setup(header)->given_patience_us > 0 || waited_us <= 0)
+    if (system_setup(header)->configured_wait_timeout_us > 0 || waited_us <= 0)
         return 0;
     return time_min(waited_us, system_setup(header)->retry_us);
 }
@@ -239,7 +239,7 @@ static bool add_component(const struct state *state, uint8_t node, struct text *
         if (status == COMPONENT_RUNS)
             continue;
 
-        text_addf(out, "'s %s is %s", component_word(i),
+        text_addf(out, "'s %s is %s", component_name(i),
                   status == COMPONENT_IS_DOWN ? "down" : "paused");
         return true;
     }
@@ -250,7 +250,7 @@ static bool add_component(const struct state *state, uint8_t node, struct text *
 void health_describe(const struct state *state, uint8_t node, int64_t now_us, struct text *out) {
     const struct member_health *member = health_of(state, node);
     const char *unready = recovery_unready_reason(state, node, now_us);
-    const bool is_awake = set_has(state_awake(state), node);
+    const bool is_awake = set_has(state_running(state), node);
 
     text_add(out, node_name(node));
     if (is_awake && has_exited(state, node) && member->exits > 0) {

@@ -23,27 +23,27 @@ enum impact impact_by_name(const char *name) {
 void impact_describe(enum impact impact, uint64_t count, struct text *out) {
     static const struct {
         const char *noun, *verb;
-    } words[IMPACT_COUNT] = {
+    } names[IMPACT_COUNT] = {
 #define X(symbol, name, noun, verb) { noun, verb },
         IMPACTS(X)
 #undef X
     };
-    const char *noun = words[impact].noun;
-    const bool needs_vowel = count != 1 && noun[strlen(noun) - 1] == 's';
+    const char *noun = names[impact].noun;
+    const bool needs_es = count != 1 && noun[strlen(noun) - 1] == 's';
 
-    text_addf(out, "%s %s%s%s %s", short_count(count).data, noun, needs_vowel ? "e" : "",
-              plural(count), words[impact].verb);
+    text_addf(out, "%s %s%s%s %s", short_count(count).data, noun, needs_es ? "e" : "",
+              plural(count), names[impact].verb);
 }
 
 void impacts_event(struct impacts *self, const struct event *event, bool began_empty) {
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     self->count[IMPACT_NODES_STOPPED] += event->kind == EVENT_STOP;
     self->count[IMPACT_NODES_PAUSED] += event->kind == EVENT_PAUSE;
     self->count[IMPACT_DISKS_WIPED] += event->kind == EVENT_START && began_empty;
     self->count[IMPACT_FENCINGS] +=
-        system_event_kind(event) == SYSTEM_EVENT_FENCE && own->fence_action != FENCE_ON;
-    if (system_event_kind(event) == SYSTEM_EVENT_IMPACT && own->impact < IMPACT_COUNT)
-        self->count[own->impact] += own->impact_count;
+        system_event_kind(event) == SYSTEM_EVENT_FENCE && payload->fence_action != FENCE_ON;
+    if (system_event_kind(event) == SYSTEM_EVENT_IMPACT && payload->impact < IMPACT_COUNT)
+        self->count[payload->impact] += payload->impact_count;
 }
 
 void impacts_describe(const struct impacts *self, struct text *out) {

@@ -11,7 +11,7 @@
 
 enum {
     SKIP_LINES_MAX = 5,
-    TURNS_LEAST = 2, /* so many changes of the worker are no accident of the start */
+    HANDOVERS_MIN = 2, /* so many changes of the worker are no accident of the start */
 };
 
 void job_repeat_describe(const struct job_repeat *self, struct text *out) {
@@ -27,9 +27,9 @@ struct job_id job_skip_first(const struct job_skip *self) {
     struct job_id first = self->job;
     if (self->periods > 0)
         first.name[0] = '\0';
-    if (self->stamp.unit_us > 0 && self->count == self->periods)
+    if (self->timestamp.unit_us > 0 && self->count == self->periods)
         text_format(first.name, sizeof first.name, "%" PRId64,
-                    self->stamp.time_us / self->stamp.unit_us);
+                    self->timestamp.time_us / self->timestamp.unit_us);
     return first;
 }
 
@@ -50,10 +50,10 @@ static void add_skipped(const struct job_skip *self, struct text *out) {
 }
 
 void job_skip_describe(const struct job_skip *self, struct text *out) {
-    static const char *const excuses[EXCUSE_KINDS] = {
-        [EXCUSE_STORE] = "the store was unreachable",
-        [EXCUSE_CLOCK] = "a clock was stepped",
-        [EXCUSE_HOLDER] = "its node was killed, crashed, paused or partitioned",
+    static const char *const exemptions[EXEMPTION_KINDS] = {
+        [EXEMPTION_STORE] = "the store was unreachable",
+        [EXEMPTION_CLOCK] = "a clock was stepped",
+        [EXEMPTION_HOLDER] = "its node was killed, crashed, paused or partitioned",
     };
 
     add_skipped(self, out);
@@ -61,8 +61,8 @@ void job_skip_describe(const struct job_skip *self, struct text *out) {
         text_addf(out, ": %s began it, and nobody finished it", node_name(self->node));
     else
         text_addf(out, " after %s had run `%s`", node_name(self->node), self->job.name);
-    if (self->excuse != EXCUSE_NONE)
-        text_addf(out, " (no failure, since %s)", excuses[self->excuse]);
+    if (self->exemption != EXEMPTION_NONE)
+        text_addf(out, " (no failure, since %s)", exemptions[self->exemption]);
 }
 
 void jobs_describe(const struct jobs *self, struct text *out) {
@@ -80,7 +80,7 @@ void jobs_describe(const struct jobs *self, struct text *out) {
     }
 }
 
-void jobs_describe_measure(const struct jobs *self, struct text *out) {
+void jobs_describe_method(const struct jobs *self, struct text *out) {
     text_addf(out, "Jobs were checked: %s %s finished.", short_count((uint64_t)self->finished).data,
               self->finished == 1 ? "was" : "were");
     if (self->finished > JOBS_REMEMBERED)
@@ -88,17 +88,17 @@ void jobs_describe_measure(const struct jobs *self, struct text *out) {
 }
 
 static void advise_group(const struct work *work, struct text *out) {
-    bool takes_turns = false;
+    bool is_alternating = false;
     for (uint8_t i = 0; i < work->lock_count && !work->is_election; i++)
-        takes_turns |= work->lock[i].turns >= TURNS_LEAST;
+        is_alternating |= work->lock[i].handovers >= HANDOVERS_MIN;
 
-    if (takes_turns || work->every_us > 0 || (!work->is_election && work_has_breaks(work, 0)))
+    if (is_alternating || work->every_us > 0 || (!work->is_election && work_has_breaks(work, 0)))
         text_addf(out,
                   "%s give %s a group `job`, as in 'tick (?P<job>\\d+)', to check that each is "
                   "done once.",
-                  takes_turns ? "The copies take turns. If they share out jobs,"
-                              : "Jobs were not counted:",
-                  work->is_belief ? "--begins and --ends" : "--works");
+                  is_alternating ? "The copies take turns. If they share out jobs,"
+                                 : "Jobs were not counted:",
+                  work->uses_begin_end ? "--begins and --ends" : "--works");
 }
 
 static bool has_surplus(const struct jobs *self, const struct work *work) {

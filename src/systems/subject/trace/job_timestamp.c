@@ -40,12 +40,12 @@ static bool read_time_of_day(const char *at, int64_t *out_us) {
     return true;
 }
 
-struct job_stamp job_stamp_of(const char *name, int64_t every_us) {
+struct job_timestamp job_timestamp_of(const char *name, int64_t every_us) {
     const char *digits = name;
     int64_t value;
     for (const char *at = name; *at != '\0'; at++) {
         if (read_time_of_day(at, &value))
-            return (struct job_stamp){ .is_known = true, .time_us = value };
+            return (struct job_timestamp){ .is_known = true, .time_us = value };
         if (!is_digit(*at))
             digits = at + 1;
     }
@@ -54,9 +54,9 @@ struct job_stamp job_stamp_of(const char *name, int64_t every_us) {
     const bool is_number = text_parse_int(digits, strlen(digits), &value);
     for (size_t i = 0; i < COUNT_OF(units_us) && is_number; i++) {
         if (value > EARLIEST_US / units_us[i] && value < LATEST_US / units_us[i])
-            return (struct job_stamp){ true, value * units_us[i],
-                                       digits == name ? units_us[i] : 0 };
+            return (struct job_timestamp){ true, value * units_us[i],
+                                           digits == name ? units_us[i] : 0 };
     }
 
-    return (struct job_stamp){ .is_known = false };
+    return (struct job_timestamp){ .is_known = false };
 }

@@ -26,9 +26,9 @@
 #define LEASE_US (50 * US_PER_S)
 /* Each of these divides the period. */
 enum {
-    MARGIN_PART = 8, /* a job that comes this close to the next period belongs to that */
-    EARLY_PART = 4,  /* one that is earlier than this cannot be the one that is due */
-    DRIFT_PART = 50, /* a timer may lose so much in each period */
+    MARGIN_DIVISOR = 8, /* a job that comes this close to the next period belongs to that */
+    EARLY_DIVISOR = 4,  /* one that is earlier than this cannot be the one that is due */
+    DRIFT_DIVISOR = 50, /* a timer may lose so much in each period */
 };
 
 void jobs_init(struct jobs *self, const struct trace_header *header) {
@@ -56,7 +56,8 @@ static int64_t time_of(const struct event *event) {
 }
 
 static bool is_about(const struct event *event, const struct job_id *job) {
-    return text_equal(job->name, work_line(event)->job) && text_equal(job->lock, event->own_name);
+    return text_equal(job->name, work_line(event)->job) &&
+           text_equal(job->lock, event->custom_name);
 }
 
 /* ---- repeated jobs ---- */
@@ -76,21 +77,22 @@ static struct node_set finishers(const struct event *event) {
 }
 
 bool job_is_repeated(const struct event *event, struct job_repeat *out) {
-    const struct system_event *own = system_event(event);
-    if (!names_job(event) || own->work_kind == WORK_BEGINS || own->job_past != JOB_FINISHED)
+    const struct system_event *payload = system_event(event);
+    if (!names_job(event) || payload->work_kind == WORK_BEGINS ||
+        payload->job_status != JOB_FINISHED)
         return false;
 
-    *out =
-        (struct job_repeat){ id_of(work_line(event)->job, event->own_name), finishers(event), 2 };
+    *out = (struct job_repeat){ id_of(work_line(event)->job, event->custom_name), finishers(event),
+                                2 };
     return true;
 }
 
 static void on_finish(struct jobs *self, const struct event *event) {
     struct job_repeat repeat;
-    self->finished += system_event(event)->job_past < JOB_FINISHED;
+    self->finished += system_event(event)->job_status < JOB_FINISHED;
     for (int i = 0; i < self->repeated && i < JOB_REPEATS_MAX; i++) {
         if (is_about(event, &self->repeat[i].job)) {
-            self->repeat[i].nodes = set_or(self->repeat[i].nodes, finishers(event));
+            self->repeat[i].nodes = set_union(self->repeat[i].nodes, finishers(event));
             self->repeat[i].times++;
         }
     }
@@ -105,27 +107,27 @@ static int64_t after_lease_us(const struct jobs *self, int64_t t_us) {
     return time_plus(time_plus(t_us, self->grace_us), LEASE_US);
 }
 
-static void forget(struct jobs *self, struct job_skip *skip) {
+static void remove_skip(struct jobs *self, struct job_skip *skip) {
     const struct job_skip *last = &self->skip[--self->skip_count];
     memmove(skip, skip + 1, (size_t)(last - skip) * sizeof *skip);
 }
 
 /* Forgets the oldest skip that is decided.  If none is, one from the middle goes uncounted, so that
  * the oldest still reach their deadlines. */
-static void forget_one(struct jobs *self) {
+static void evict_skip(struct jobs *self) {
     int at = 0;
     while (at < JOB_SKIPS_MAX / 2 && !job_skip_counts(&self->skip[at]))
         at++;
 
     if (!job_skip_counts(&self->skip[at]) && self->skip[at].periods > 0)
         self->unlisted += self->skip[at].count;
-    forget(self, &self->skip[at]);
+    remove_skip(self, &self->skip[at]);
 }
 
 /* Adds a skip that has no jobs as yet. */
 static struct job_skip *add_skip(struct jobs *self, struct job_skip skip) {
     if (self->skip_count == JOB_SKIPS_MAX)
-        forget_one(self);
+        evict_skip(self);
 
     self->skip[self->skip_count] = skip;
     return &self->skip[self->skip_count++];
@@ -136,27 +138,27 @@ static void change_count(struct jobs *self, struct job_skip *skip, int64_t chang
     skip->count += change;
     self->skipped += job_skip_counts(skip) ? change : 0;
     if (skip->count == 0)
-        forget(self, skip);
+        remove_skip(self, skip);
 }
 
 /* ---- time ---- */
 
 /* Returns the latest time at which a job may be due that this excuse covers. */
-static int64_t excused_until_us(const struct jobs *self, const struct job_schedule *schedule,
-                                struct job_excuse excuse) {
-    if (excuse.kind == EXCUSE_NONE)
+static int64_t exempt_until_us(const struct jobs *self, const struct job_schedule *schedule,
+                               struct job_exemption exemption) {
+    if (exemption.kind == EXEMPTION_NONE)
         return TIME_PAST;
 
-    const int64_t over_us = time_plus(excuse.until_us, self->grace_us);
-    const bool is_back = time_plus(schedule->last_us, self->every_us) > over_us;
-    return is_back ? over_us : after_lease_us(self, excuse.until_us);
+    const int64_t over_us = time_plus(exemption.until_us, self->grace_us);
+    const bool has_resumed = time_plus(schedule->last_us, self->every_us) > over_us;
+    return has_resumed ? over_us : after_lease_us(self, exemption.until_us);
 }
 
 /* Returns the skip to which the period that is due belongs, which may be a new one. */
-static struct job_skip *skip_for(struct jobs *self, uint8_t lock, enum excuse_kind excuse) {
+static struct job_skip *skip_for(struct jobs *self, uint8_t lock, enum exemption_kind exemption) {
     const struct job_schedule *schedule = &self->schedule[lock];
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        if (skip->lock == lock && skip->goes_on && skip->excuse == excuse &&
+        if (skip->lock == lock && skip->is_ongoing && skip->exemption == exemption &&
             skip->from_us + skip->periods * self->every_us == schedule->due_us)
             return skip;
     }
@@ -166,37 +168,37 @@ static struct job_skip *skip_for(struct jobs *self, uint8_t lock, enum excuse_ki
     return add_skip(self, (struct job_skip){ .job = schedule->last,
                                              .node = schedule->holder.node,
                                              .lock = lock,
-                                             .excuse = (uint8_t)excuse,
-                                             .goes_on = true,
+                                             .exemption = (uint8_t)exemption,
+                                             .is_ongoing = true,
                                              .from_us = schedule->due_us,
                                              .deadline_us = deadline_us,
-                                             .stamp = schedule->stamp });
+                                             .timestamp = schedule->timestamp });
 }
 
 /* Moves a schedule past the periods that begin by until_us, and returns their number. */
-static int64_t pass_periods(const struct jobs *self, struct job_schedule *schedule,
-                            int64_t until_us) {
+static int64_t advance_periods(const struct jobs *self, struct job_schedule *schedule,
+                               int64_t until_us) {
     if (until_us < schedule->due_us)
         return 0;
 
     const int64_t periods = (until_us - schedule->due_us) / self->every_us + 1;
     schedule->due_us += periods * self->every_us;
-    schedule->stamp.time_us += periods * self->every_us;
+    schedule->timestamp.time_us += periods * self->every_us;
     return periods;
 }
 
 /* The jobs that are due up to until_us have not come. */
 static void miss_until(struct jobs *self, uint8_t lock, int64_t until_us) {
     struct job_schedule *schedule = &self->schedule[lock];
-    const struct job_excuse excuse = job_holder_excuse(&schedule->holder, &self->faults);
-    const int64_t excused_us = excused_until_us(self, schedule, excuse);
+    const struct job_exemption exemption = job_holder_exemption(&schedule->holder, &self->faults);
+    const int64_t exempt_us = exempt_until_us(self, schedule, exemption);
 
-    (void)pass_periods(self, schedule, time_min(until_us, self->ready_us));
+    (void)advance_periods(self, schedule, time_min(until_us, self->ready_us));
     while (schedule->due_us <= until_us) {
-        const bool is_excused = schedule->due_us <= excused_us;
-        const int64_t last_us = is_excused ? time_min(until_us, excused_us) : until_us;
-        struct job_skip *skip = skip_for(self, lock, is_excused ? excuse.kind : EXCUSE_NONE);
-        const int64_t periods = pass_periods(self, schedule, last_us);
+        const bool is_exempt = schedule->due_us <= exempt_us;
+        const int64_t last_us = is_exempt ? time_min(until_us, exempt_us) : until_us;
+        struct job_skip *skip = skip_for(self, lock, is_exempt ? exemption.kind : EXEMPTION_NONE);
+        const int64_t periods = advance_periods(self, schedule, last_us);
 
         skip->periods += periods;
         change_count(self, skip, periods);
@@ -204,10 +206,10 @@ static void miss_until(struct jobs *self, uint8_t lock, int64_t until_us) {
 }
 
 static int64_t missed_after_us(const struct jobs *self) {
-    return self->every_us - self->every_us / MARGIN_PART;
+    return self->every_us - self->every_us / MARGIN_DIVISOR;
 }
 
-static void pass_time(struct jobs *self, int64_t t_us) {
+static void advance_time(struct jobs *self, int64_t t_us) {
     self->now_us = time_max(self->now_us, t_us);
     for (uint8_t lock = 0; lock < WORK_LOCKS_MAX; lock++)
         miss_until(self, lock, self->now_us - missed_after_us(self));
@@ -216,7 +218,7 @@ static void pass_time(struct jobs *self, int64_t t_us) {
         if (job_skip_counts(skip) || self->now_us < skip->deadline_us)
             continue;
 
-        skip->failure = ++self->failures;
+        skip->failure_number = ++self->failures;
         self->skipped += skip->count + self->unlisted;
         self->unlisted = 0;
         if (self->failures == 1)
@@ -226,20 +228,22 @@ static void pass_time(struct jobs *self, int64_t t_us) {
 
 /* ---- new jobs ---- */
 
-/* Returns by how many periods `stamp` is after `base`, or INT64_MIN if that is no whole number. */
-static int64_t periods_after(const struct jobs *self, struct job_stamp base,
-                             struct job_stamp stamp) {
-    const int64_t after_us = stamp.time_us - base.time_us;
-    return base.is_known && stamp.is_known && after_us % self->every_us == 0
+/* Returns by how many periods `timestamp` is after `base`, or INT64_MIN if that is no whole number.
+ */
+static int64_t periods_after(const struct jobs *self, struct job_timestamp base,
+                             struct job_timestamp timestamp) {
+    const int64_t after_us = timestamp.time_us - base.time_us;
+    return base.is_known && timestamp.is_known && after_us % self->every_us == 0
                ? after_us / self->every_us
                : INT64_MIN;
 }
 
 /* Returns the missed periods among which is that of this stamp, or NULL. */
-static struct job_skip *skip_of_stamp(struct jobs *self, uint8_t lock, struct job_stamp stamp) {
+static struct job_skip *skip_of_timestamp(struct jobs *self, uint8_t lock,
+                                          struct job_timestamp timestamp) {
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        const int64_t place = periods_after(self, skip->stamp, stamp);
-        if (skip->lock == lock && skip->failure == 0 && place >= 0 && place < skip->periods)
+        const int64_t index = periods_after(self, skip->timestamp, timestamp);
+        if (skip->lock == lock && skip->failure_number == 0 && index >= 0 && index < skip->periods)
             return skip;
     }
 
@@ -250,7 +254,7 @@ static struct job_skip *skip_of_stamp(struct jobs *self, uint8_t lock, struct jo
 static struct job_skip *awaited_skip(struct jobs *self, uint8_t lock) {
     for (int i = self->skip_count - 1; i >= 0; i--) {
         struct job_skip *skip = &self->skip[i];
-        if (skip->lock == lock && skip->periods > 0 && skip->failure == 0 &&
+        if (skip->lock == lock && skip->periods > 0 && skip->failure_number == 0 &&
             self->now_us < skip->deadline_us)
             return skip;
     }
@@ -259,133 +263,138 @@ static struct job_skip *awaited_skip(struct jobs *self, uint8_t lock) {
 }
 
 /* The schedule's last job makes up for the period at this place of a skip. */
-static void catch_up(struct jobs *self, struct job_skip *skip, int64_t place) {
-    if (place == 0) {
+static void catch_up(struct jobs *self, struct job_skip *skip, int64_t index) {
+    if (index == 0) {
         skip->job = self->schedule[skip->lock].last;
         skip->node = self->schedule[skip->lock].holder.node;
         skip->from_us += self->every_us;
-        skip->stamp.time_us += self->every_us;
+        skip->timestamp.time_us += self->every_us;
     }
 
-    skip->periods -= place == 0 || place == skip->periods - 1;
+    skip->periods -= index == 0 || index == skip->periods - 1;
     skip->deadline_us = time_plus(self->now_us, self->grace_us);
     change_count(self, skip, -1);
 }
 
 /* Gives the schedule's last job its period.  While one is awaited, a job may be either that or the
  * next, and so says nothing about the phase. */
-static void place_job(struct jobs *self, uint8_t lock, struct job_stamp stamp) {
+static void assign_period(struct jobs *self, uint8_t lock, struct job_timestamp timestamp) {
     struct job_schedule *schedule = &self->schedule[lock];
     const int64_t t_us = schedule->last_us, every_us = self->every_us;
-    const bool is_due = periods_after(self, schedule->stamp, stamp) == 0;
-    struct job_skip *own = skip_of_stamp(self, lock, stamp);
+    const bool is_due = periods_after(self, schedule->timestamp, timestamp) == 0;
+    struct job_skip *matching = skip_of_timestamp(self, lock, timestamp);
     struct job_skip *awaited = is_due ? NULL : awaited_skip(self, lock);
 
-    if (own != NULL) {
-        catch_up(self, own, periods_after(self, own->stamp, stamp));
-    } else if (awaited != NULL && t_us < schedule->due_us - every_us / EARLY_PART) {
+    if (matching != NULL) {
+        catch_up(self, matching, periods_after(self, matching->timestamp, timestamp));
+    } else if (awaited != NULL && t_us < schedule->due_us - every_us / EARLY_DIVISOR) {
         catch_up(self, awaited, 0);
     } else {
         if (awaited == NULL)
-            schedule->due_us = time_min(t_us, time_plus(schedule->due_us, every_us / DRIFT_PART));
+            schedule->due_us =
+                time_min(t_us, time_plus(schedule->due_us, every_us / DRIFT_DIVISOR));
         schedule->due_us += every_us;
 
-        stamp.time_us += every_us;
-        if (!stamp.is_known || stamp.time_us > schedule->stamp.time_us)
-            schedule->stamp = stamp;
+        timestamp.time_us += every_us;
+        if (!timestamp.is_known || timestamp.time_us > schedule->timestamp.time_us)
+            schedule->timestamp = timestamp;
     }
 }
 
 static void on_new_job(struct jobs *self, uint8_t lock, const struct event *event) {
     struct job_schedule *schedule = &self->schedule[lock];
-    const struct job_stamp stamp = job_stamp_of(work_line(event)->job, self->every_us);
+    const struct job_timestamp timestamp = job_timestamp_of(work_line(event)->job, self->every_us);
 
     /* If the jobs before were late and this one is not, only its name shows the gap. */
-    if (periods_after(self, schedule->stamp, stamp) == 1)
+    if (periods_after(self, schedule->timestamp, timestamp) == 1)
         miss_until(self, lock, schedule->due_us);
 
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        if (skip->lock == lock && skip->goes_on) {
-            skip->goes_on = false;
+        if (skip->lock == lock && skip->is_ongoing) {
+            skip->is_ongoing = false;
             skip->deadline_us = time_plus(self->now_us, self->grace_us);
         }
     }
 
-    schedule->last = id_of(work_line(event)->job, event->own_name);
+    schedule->last = id_of(work_line(event)->job, event->custom_name);
     schedule->last_us = time_of(event);
     job_holder_set(&schedule->holder, event->node);
-    place_job(self, lock, stamp);
+    assign_period(self, lock, timestamp);
 }
 
 /* ---- unfinished jobs ---- */
 
 /* A job that is begun again or finished is no longer left. */
-static void take_up(struct jobs *self, uint8_t lock, const char *name) {
+static void cancel_unfinished(struct jobs *self, uint8_t lock, const char *name) {
     for (int i = self->skip_count - 1; i >= 0; i--) {
         struct job_skip *skip = &self->skip[i];
-        if (skip->periods == 0 && skip->failure == 0 && skip->lock == lock &&
+        if (skip->periods == 0 && skip->failure_number == 0 && skip->lock == lock &&
             text_equal(skip->job.name, name))
             change_count(self, skip, -1);
     }
 }
 
-static void leave(struct jobs *self, const struct work *work, const struct open_job *job) {
+static void add_unfinished(struct jobs *self, const struct work *work, const struct open_job *job) {
     const struct job_holder *holder = &self->schedule[job->lock].holder;
-    const struct job_excuse excuse = job_holder_excuse_of(holder, &self->faults, job->node);
-    const bool is_excused = self->now_us <= time_plus(excuse.until_us, self->grace_us);
+    const struct job_exemption exemption =
+        job_holder_exemption_of(holder, &self->faults, job->node);
+    const bool is_exempt = self->now_us <= time_plus(exemption.until_us, self->grace_us);
     const struct job_skip skip = { .job = id_of(job->name, work->lock[job->lock].name),
                                    .node = job->node,
                                    .lock = job->lock,
-                                   .excuse = (uint8_t)(is_excused ? excuse.kind : EXCUSE_NONE),
-                                   .may_run = job->broken_us == TIME_NEVER,
+                                   .exemption =
+                                       (uint8_t)(is_exempt ? exemption.kind : EXEMPTION_NONE),
+                                   .may_run = job->aborted_us == TIME_NEVER,
                                    .from_us = self->now_us,
                                    .deadline_us = after_lease_us(self, self->now_us) };
 
-    take_up(self, job->lock, job->name);
+    cancel_unfinished(self, job->lock, job->name);
     change_count(self, add_skip(self, skip), 1);
 }
 
 /* ---- events ---- */
 
 /* A fault also excuses what its copy may just have been about to finish or catch up. */
-static void excuse_latecomers(struct jobs *self, struct node_set hit) {
+static void exempt_late_jobs(struct jobs *self, struct node_set newly_faulted) {
     for (struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
         const bool is_late =
-            skip->goes_on && self->now_us <= time_plus(skip->from_us, self->grace_us);
-        if (!job_skip_counts(skip) && (is_late || skip->may_run) && set_has(hit, skip->node)) {
-            skip->excuse = self->faults.lacks_store ? EXCUSE_STORE : EXCUSE_HOLDER;
+            skip->is_ongoing && self->now_us <= time_plus(skip->from_us, self->grace_us);
+        if (!job_skip_counts(skip) && (is_late || skip->may_run) &&
+            set_has(newly_faulted, skip->node)) {
+            skip->exemption =
+                self->faults.is_store_unavailable ? EXEMPTION_STORE : EXEMPTION_HOLDER;
             self->skipped += skip->count;
         }
     }
 }
 
-void jobs_follow_faults(struct jobs *self, const struct state *state, const struct event *event) {
+void jobs_update_faults(struct jobs *self, const struct state *state, const struct event *event) {
     const struct command *command = event->kind == EVENT_COMMAND ? &event->command : NULL;
     const struct work *work = &system_state(state)->work;
     if (self->every_us == 0 || work->lock_count == 0)
         return;
 
-    const struct node_set hit = job_faults_follow(&self->faults, state, command);
-    excuse_latecomers(self, hit);
+    const struct node_set newly_faulted = job_faults_update(&self->faults, state, command);
+    exempt_late_jobs(self, newly_faulted);
     for (int lock = 0; lock < work->lock_count; lock++) {
         struct job_schedule *schedule = &self->schedule[lock];
         if (command != NULL && command->kind == COMMAND_SHUTDOWN)
-            job_holder_shut_down(&schedule->holder, command->who, schedule->last_us);
-        job_holder_follow(&schedule->holder, &self->faults, hit, time_of(event));
+            job_holder_shut_down(&schedule->holder, command->nodes, schedule->last_us);
+        job_holder_update(&schedule->holder, &self->faults, newly_faulted, time_of(event));
     }
 
     for (int i = 0; i < work->open_jobs.count; i++) {
-        if (work->open_jobs.job[i].doubt > self->doubts)
-            leave(self, work, &work->open_jobs.job[i]);
+        if (work->open_jobs.job[i].suspect_number > self->last_suspect_number)
+            add_unfinished(self, work, &work->open_jobs.job[i]);
     }
-    self->doubts = work->open_jobs.doubts;
+    self->last_suspect_number = work->open_jobs.last_suspect_number;
 }
 
 static void on_line(struct jobs *self, uint8_t lock, const struct event *event) {
-    const struct system_event *own = system_event(event);
-    pass_time(self, time_of(event));
-    take_up(self, lock, work_line(event)->job);
-    if (own->work_kind != WORK_ENDS && own->job_past == JOB_NEW && lock < WORK_LOCKS_MAX)
+    const struct system_event *payload = system_event(event);
+    advance_time(self, time_of(event));
+    cancel_unfinished(self, lock, work_line(event)->job);
+    if (payload->work_kind != WORK_ENDS && payload->job_status == JOB_NEW && lock < WORK_LOCKS_MAX)
         on_new_job(self, lock, event);
 }
 
@@ -398,10 +407,10 @@ void jobs_event(struct jobs *self, const struct state *state, const struct event
 
     self->ready_us = work->ready_us;
     if (names_job(event))
-        on_line(self, work_find_lock(work, event->own_name), event);
-    pass_time(self, event->t_us - WORK_LAG_US);
-    if (event->kind == EVENT_OWN)
-        jobs_follow_faults(self, state, event);
+        on_line(self, work_find_lock(work, event->custom_name), event);
+    advance_time(self, event->t_us - WORK_LAG_US);
+    if (event->kind == EVENT_CUSTOM)
+        jobs_update_faults(self, state, event);
 }
 
 /* ---- questions ---- */
@@ -409,7 +418,7 @@ void jobs_event(struct jobs *self, const struct state *state, const struct event
 struct jobs jobs_at(const struct jobs *self, int64_t now_us) {
     struct jobs jobs = *self;
     if (jobs.every_us > 0)
-        pass_time(&jobs, now_us - WORK_LAG_US);
+        advance_time(&jobs, now_us - WORK_LAG_US);
     return jobs;
 }
 
@@ -426,27 +435,29 @@ int64_t jobs_next_change_us(const struct jobs *self) {
     return time_plus(next_us, WORK_LAG_US);
 }
 
-/* Returns when it fails that a schedule has stood still since before asked_us, or TIME_PAST. */
-static int64_t standstill_fails_us(const struct jobs *self, const struct job_schedule *schedule,
-                                   int64_t asked_us) {
-    const struct job_excuse excuse = job_holder_excuse(&schedule->holder, &self->faults);
-    const bool stands_still = schedule->last_us + self->every_us <= asked_us;
-    if (schedule->due_us == TIME_NEVER || !stands_still || excuse.until_us > asked_us)
+/* Returns when it fails that a schedule has stood still since before planned_end_us, or TIME_PAST.
+ */
+static int64_t idle_deadline_us(const struct jobs *self, const struct job_schedule *schedule,
+                                int64_t planned_end_us) {
+    const struct job_exemption exemption = job_holder_exemption(&schedule->holder, &self->faults);
+    const bool is_idle = schedule->last_us + self->every_us <= planned_end_us;
+    if (schedule->due_us == TIME_NEVER || !is_idle || exemption.until_us > planned_end_us)
         return TIME_PAST;
 
-    return time_plus(after_lease_us(self, time_max(schedule->last_us, excuse.until_us)),
+    return time_plus(after_lease_us(self, time_max(schedule->last_us, exemption.until_us)),
                      2 * self->every_us + WORK_LAG_US);
 }
 
-int64_t jobs_open_us(const struct jobs *self, int64_t asked_us) {
-    int64_t open_us = TIME_PAST;
+int64_t jobs_pending_until_us(const struct jobs *self, int64_t planned_end_us) {
+    int64_t until_us = TIME_PAST;
     for (int lock = 0; lock < WORK_LOCKS_MAX; lock++)
-        open_us = time_max(open_us, standstill_fails_us(self, &self->schedule[lock], asked_us));
+        until_us =
+            time_max(until_us, idle_deadline_us(self, &self->schedule[lock], planned_end_us));
 
     for (const struct job_skip *skip = self->skip; skip < self->skip + self->skip_count; skip++) {
-        if (!job_skip_counts(skip) && skip->from_us <= asked_us)
-            open_us = time_max(open_us, time_plus(skip->deadline_us, 2 * WORK_LAG_US));
+        if (!job_skip_counts(skip) && skip->from_us <= planned_end_us)
+            until_us = time_max(until_us, time_plus(skip->deadline_us, 2 * WORK_LAG_US));
     }
 
-    return open_us;
+    return until_us;
 }

@@ -36,7 +36,7 @@ static bool outranks(const struct log_quote *a, const struct log_quote *b) {
         return a->class > b->class;
     if (a->was_in_start_up != b->was_in_start_up)
         return b->was_in_start_up;
-    return (uint64_t)a->count + a->unchecked > (uint64_t)b->count + b->unchecked;
+    return (uint64_t)a->count + a->pending_count > (uint64_t)b->count + b->pending_count;
 }
 
 static bool is_same_problem(const struct log_quote *a, const struct log_quote *b) {
@@ -57,7 +57,7 @@ static bool is_expected(const struct log_quotes *self, const struct system_event
 /* In a full table, a line replaces the least relevant of those whose problem is there twice.  Or
  * else it replaces the least relevant of all, unless that ranks higher or belongs to a failure. */
 static void insert(struct log_quotes *self, const struct log_quote *quote) {
-    if (self->count < QUOTES_KEPT_MAX) {
+    if (self->count < QUOTES_STORED_MAX) {
         self->quote[self->count++] = *quote;
         return;
     }
@@ -88,18 +88,18 @@ static void add_line(struct log_quotes *self, const struct event *event) {
         if (known->node != event->node)
             known->others = set_with(known->others, event->node);
         else
-            known->unchecked = saturated_sum(known->unchecked, line->line_count);
+            known->pending_count = saturated_sum(known->pending_count, line->line_count);
         return;
     }
 
     struct log_quote quote = { .first_us = event->t_us,
                                .key = line->line_key,
-                               .unchecked = line->line_count,
+                               .pending_count = line->line_count,
                                .min_count = line->min_lines,
                                .node = event->node,
                                .class = line->match_class,
                                .was_in_start_up = keys_have(&self->start_up, line->line_key) };
-    text_copy(quote.rules, sizeof quote.rules, event->own_name);
+    text_copy(quote.rules, sizeof quote.rules, event->custom_name);
     text_copy(quote.problem, sizeof quote.problem, logged_line(event)->problem);
     text_copy(quote.text, sizeof quote.text, logged_line(event)->text);
     insert(self, &quote);
@@ -119,13 +119,13 @@ static void on_line(struct log_quotes *self, const struct event *event) {
 
 static void on_server_exit(struct state *state, const struct event *event) {
     struct quoted_exit *last = &system_state(state)->quotes.exit[event->node];
-    if (state_exit_is_commanded(state, event))
+    if (state_exit_is_expected(state, event))
         return;
 
     last->at_us = event->t_us;
     last->count++;
     last->status = system_event(event)->exit_status;
-    text_copy(last->error, sizeof last->error, event->own_text);
+    text_copy(last->error, sizeof last->error, event->custom_text);
 }
 
 /* Forgets what has passed, but not a server that is still down. */
@@ -136,13 +136,13 @@ static void begin_phase(struct state *state, bool is_baseline) {
 
     int kept = 0;
     for (int i = 0; i < self->count; i++) {
-        self->quote[i].unchecked = 0;
+        self->quote[i].pending_count = 0;
         if (self->quote[i].count > 0)
             self->quote[kept++] = self->quote[i];
     }
     self->count = kept;
 
-    const struct node_set down = set_or(health_exited(state), state_down(state));
+    const struct node_set down = set_union(health_exited(state), state_down(state));
     for (uint8_t node = 0; node < NODES_MAX && !self->has_failed; node++) {
         if (!set_has(down, node))
             self->exit[node].count = 0;
@@ -153,8 +153,8 @@ void log_quotes_fail(struct log_quotes *self) {
     self->has_failed = true;
     self->has_checked = true;
     for (struct log_quote *quote = self->quote; quote < self->quote + self->count; quote++) {
-        quote->count = saturated_sum(quote->count, quote->unchecked);
-        quote->unchecked = 0;
+        quote->count = saturated_sum(quote->count, quote->pending_count);
+        quote->pending_count = 0;
     }
 }
 
@@ -167,13 +167,15 @@ static bool is_failure(const struct log_quotes *self, const struct event *event)
            (event->kind == EVENT_VIOLATION && !event->expected);
 }
 
-static void note_faults(struct log_quotes *self, const struct state *state) {
+static void track_faults(struct log_quotes *self, const struct state *state) {
     if (self->phase != QUOTES_FAULTS)
         return;
 
-    const struct node_set asleep = set_minus(set_all(state->elect.nodes), state_awake(state));
-    self->stopped = set_or(set_or(self->stopped, set_or(asleep, state_acting(state))),
-                           set_or(state->partly_down, state->partly_paused));
+    const struct node_set not_running =
+        set_minus(set_all(state->elect.nodes), state_running(state));
+    self->stopped =
+        set_union(set_union(self->stopped, set_union(not_running, state_nodes_with_action(state))),
+                  set_union(state->partly_down, state->partly_paused));
     self->was_cut |=
         cuts_any(&state->cuts) || state->link_faults != 0 || !set_is_empty(state->obstructed);
 }
@@ -182,14 +184,14 @@ void log_quotes_fold(struct state *state, const struct event *event) {
     struct log_quotes *self = &system_state(state)->quotes;
     const enum system_event_kind kind = system_event_kind(event);
     const bool is_of_node = event->node < state->elect.nodes;
-    note_faults(self, state);
+    track_faults(self, state);
 
     if (kind == SYSTEM_EVENT_LOG && is_of_node) {
         on_line(self, event);
     } else if (kind == SYSTEM_EVENT_SERVER_EXIT && is_of_node) {
         on_server_exit(state, event);
     } else if (is_failure(self, event)) {
-        self->had_no_store |= state_store_is_away(state);
+        self->was_store_unavailable |= state_store_is_unavailable(state);
         log_quotes_fail(self);
     } else if (event->kind == EVENT_EXPECT) {
         self->has_checked = true;

@@ -10,13 +10,13 @@
 
 void log_search_begin(struct log_search *self, const struct command *command) {
     *self = (struct log_search){ .number = self->number + 1, .node = NODE_NONE };
-    text_copy(self->sought, sizeof self->sought, system_command(command)->sought);
+    text_copy(self->search_text, sizeof self->search_text, system_command(command)->search_text);
 }
 
-void log_search_answer(struct log_search *self, const struct event *event) {
+void log_search_set_result(struct log_search *self, const struct event *event) {
     self->result = system_event(event)->search_result;
     self->node = event->node;
-    text_copy(self->line, sizeof self->line, event->own_text);
+    text_copy(self->line, sizeof self->line, event->custom_text);
 }
 
 void log_search_describe(const struct log_search *self, struct text *out) {
@@ -32,6 +32,6 @@ void log_search_describe(const struct log_search *self, struct text *out) {
 
 void log_search_describe_event(const struct event *event, struct text *out) {
     struct log_search search = { .number = 0 };
-    log_search_answer(&search, event);
+    log_search_set_result(&search, event);
     log_search_describe(&search, out);
 }

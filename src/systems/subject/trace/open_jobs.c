@@ -22,28 +22,28 @@ static int find(const struct open_jobs *self, uint8_t lock, uint8_t node, const 
     return at;
 }
 
-static void forget(struct open_jobs *self, int at) {
+static void remove_job(struct open_jobs *self, int at) {
     if (at >= 0)
         memmove(self->job + at, self->job + at + 1,
                 (size_t)(--self->count - at) * sizeof *self->job);
 }
 
 void open_jobs_begin(struct open_jobs *self, uint8_t lock, const struct event *event) {
-    forget(self, find(self, lock, event->node, work_line(event)->job));
+    remove_job(self, find(self, lock, event->node, work_line(event)->job));
     if (self->count == OPEN_JOBS_MAX)
-        forget(self, 0);
+        remove_job(self, 0);
 
     struct open_job *job = &self->job[self->count++];
-    *job = (struct open_job){ .broken_us = TIME_NEVER,
+    *job = (struct open_job){ .aborted_us = TIME_NEVER,
                               .lock = lock,
                               .node = event->node,
-                              .is_done = system_event(event)->job_past >= JOB_FINISHED };
+                              .is_done = system_event(event)->job_status >= JOB_FINISHED };
     text_copy(job->name, sizeof job->name, work_line(event)->job);
 }
 
-static void doubt(struct open_jobs *self, struct open_job *job) {
-    if (job->doubt == 0 && !job->is_done)
-        job->doubt = ++self->doubts;
+static void mark_suspect(struct open_jobs *self, struct open_job *job) {
+    if (job->suspect_number == 0 && !job->is_done)
+        job->suspect_number = ++self->last_suspect_number;
 }
 
 void open_jobs_finish(struct open_jobs *self, uint8_t lock, uint8_t node, const char *name) {
@@ -53,49 +53,49 @@ void open_jobs_finish(struct open_jobs *self, uint8_t lock, uint8_t node, const 
         job->is_done |= job->lock == lock && text_equal(job->name, name);
         if (i < at && job->lock == lock) {
             job->is_overtaken |= job->node == node;
-            doubt(self, job);
+            mark_suspect(self, job);
         }
     }
 
-    forget(self, at);
+    remove_job(self, at);
 }
 
-void open_jobs_break(struct open_jobs *self, uint8_t lock, uint8_t node, int64_t t_us) {
+void open_jobs_abort(struct open_jobs *self, uint8_t lock, uint8_t node, int64_t t_us) {
     for (struct open_job *job = self->job; job < self->job + self->count; job++) {
         if (is_of(job, lock, node)) {
-            job->broken_us = time_min(job->broken_us, t_us);
-            doubt(self, job);
+            job->aborted_us = time_min(job->aborted_us, t_us);
+            mark_suspect(self, job);
         }
     }
 }
 
-static bool surely_runs(const struct open_job *job, uint8_t lock, struct node_set copies) {
-    return job->lock == lock && set_has(copies, job->node) && job->broken_us == TIME_NEVER &&
+static bool is_running(const struct open_job *job, uint8_t lock, struct node_set instances) {
+    return job->lock == lock && set_has(instances, job->node) && job->aborted_us == TIME_NEVER &&
            !job->is_overtaken;
 }
 
-bool open_jobs_occupy(const struct open_jobs *self, uint8_t lock, uint8_t node) {
+bool open_jobs_is_busy(const struct open_jobs *self, uint8_t lock, uint8_t node) {
     for (int i = 0; i < self->count; i++) {
-        if (surely_runs(&self->job[i], lock, set_of(node)))
+        if (is_running(&self->job[i], lock, set_of(node)))
             return true;
     }
 
     return false;
 }
 
-struct node_set open_jobs_rivals(const struct open_jobs *self, uint8_t lock,
-                                 struct node_set copies) {
-    struct node_set rivals = SET_EMPTY;
+struct node_set open_jobs_overlapping(const struct open_jobs *self, uint8_t lock,
+                                      struct node_set instances) {
+    struct node_set overlapping = SET_EMPTY;
     for (const struct open_job *one = self->job; one < self->job + self->count; one++) {
-        if (!surely_runs(one, lock, copies))
+        if (!is_running(one, lock, instances))
             continue;
 
         for (const struct open_job *other = self->job; other < one; other++) {
-            if (surely_runs(other, lock, set_without(copies, one->node)) &&
+            if (is_running(other, lock, set_without(instances, one->node)) &&
                 text_equal(one->name, other->name))
-                rivals = set_with(set_with(rivals, one->node), other->node);
+                overlapping = set_with(set_with(overlapping, one->node), other->node);
         }
     }
 
-    return rivals;
+    return overlapping;
 }

@@ -20,8 +20,8 @@ static const char *const match_names[MATCH_ALL] = { PACKET_MATCHES(X) };
 #undef X
 
 /* Returns the index of the next word among so many, or `count` if it is none of them. */
-static uint8_t read_optional(struct reader *in, const char *const *words, int count) {
-    const int index = reader_choice(in, words, count);
+static uint8_t read_optional(struct reader *in, const char *const *choices, int count) {
+    const int index = reader_choice(in, choices, count);
     return (uint8_t)(index < 0 ? count : index);
 }
 
@@ -36,42 +36,42 @@ static bool read_match(struct reader *in, struct packet_filter *out) {
 }
 
 /* A name may stand on both sides, because that is what the trace has for `block A with all`. */
-static bool read_peers(struct reader *in, struct command *out, struct unresolved *open) {
-    in->named = SET_EMPTY;
+static bool read_peers(struct reader *in, struct command *out, struct unresolved *unresolved) {
+    in->used_nodes = SET_EMPTY;
 
     /* So may a word, as in `block all with all outside`. */
-    struct unresolved peers = { .who = { 0 } };
+    struct unresolved peers = { .selectors = { 0 } };
     const bool has_nodes =
-        who_read(in, WHO_INDEX_TARGET, open != NULL ? &peers : NULL, &out->target);
-    if (open != NULL)
-        open->who[WHO_INDEX_TARGET] = peers.who[WHO_INDEX_TARGET];
+        node_list_read(in, NODE_LIST_TARGET, unresolved != NULL ? &peers : NULL, &out->target);
+    if (unresolved != NULL)
+        unresolved->selectors[NODE_LIST_TARGET] = peers.selectors[NODE_LIST_TARGET];
 
-    system_command(out)->filter.with_outside = reader_word(in, OUTSIDE_NAME);
-    return has_nodes || system_command(out)->filter.with_outside;
+    system_command(out)->filter.with_external = reader_word(in, EXTERNAL_CLIENT_NAME);
+    return has_nodes || system_command(out)->filter.with_external;
 }
 
-bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *open) {
+bool packet_filter_read(struct reader *in, struct command *out, struct unresolved *unresolved) {
     struct packet_filter *filter = &system_command(out)->filter;
     if (!read_match(in, filter))
         return false;
 
     filter->direction = read_optional(in, direction_words, BLOCK_BOTH_WAYS);
     filter->rejects = reader_word(in, "reject");
-    return !reader_word(in, "with") || read_peers(in, out, open);
+    return !reader_word(in, "with") || read_peers(in, out, unresolved);
 }
 
-static void print_peers(const struct command *command, uint16_t words, struct text *out) {
-    if (set_is_empty(command->target) && words == 0 &&
-        !system_command(command)->filter.with_outside)
+static void print_peers(const struct command *command, uint16_t selectors, struct text *out) {
+    if (set_is_empty(command->target) && selectors == 0 &&
+        !system_command(command)->filter.with_external)
         return;
 
     text_add(out, " with");
-    who_print(command->target, words, out);
-    if (system_command(command)->filter.with_outside)
-        text_add(out, " " OUTSIDE_NAME);
+    node_list_print(command->target, selectors, out);
+    if (system_command(command)->filter.with_external)
+        text_add(out, " " EXTERNAL_CLIENT_NAME);
 }
 
-void packet_filter_print(const struct command *command, const struct unresolved *open,
+void packet_filter_print(const struct command *command, const struct unresolved *unresolved,
                          struct text *out) {
     const struct packet_filter *filter = &system_command(command)->filter;
     if (filter->match != MATCH_ALL)
@@ -83,7 +83,7 @@ void packet_filter_print(const struct command *command, const struct unresolved 
     if (filter->rejects)
         text_add(out, " reject");
 
-    print_peers(command, open->who[WHO_INDEX_TARGET], out);
+    print_peers(command, unresolved->selectors[NODE_LIST_TARGET], out);
 }
 
 void packet_filter_describe(const struct command *command, struct text *out) {

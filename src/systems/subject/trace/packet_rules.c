@@ -11,7 +11,7 @@ static bool is_rule_of(const struct packet_rule *rule, const struct command *com
     const struct packet_filter *a = &rule->filter, *b = &system_command(command)->filter;
     return set_equal(rule->peers, command->target) && a->port == b->port && a->match == b->match &&
            a->direction == b->direction && a->rejects == b->rejects &&
-           a->with_outside == b->with_outside;
+           a->with_external == b->with_external;
 }
 
 enum rules_change packet_rules_command(struct packet_rules *self, const struct command *command) {
@@ -29,7 +29,7 @@ enum rules_change packet_rules_command(struct packet_rules *self, const struct c
             continue;
 
         const struct node_set before = rule->nodes;
-        rule->nodes = adds ? set_or(before, command->who) : set_minus(before, command->who);
+        rule->nodes = adds ? set_union(before, command->nodes) : set_minus(before, command->nodes);
         if (set_equal(rule->nodes, before))
             return RULES_UNCHANGED;
         if (set_is_empty(rule->nodes))
@@ -43,24 +43,24 @@ enum rules_change packet_rules_command(struct packet_rules *self, const struct c
         return RULES_FULL;
 
     self->rule[self->count++] =
-        (struct packet_rule){ command->who, command->target, system_command(command)->filter };
+        (struct packet_rule){ command->nodes, command->target, system_command(command)->filter };
     return RULES_CHANGED;
 }
 
 static bool names_peers(const struct packet_rule *self) {
-    return self->filter.with_outside || !set_is_empty(self->peers);
+    return self->filter.with_external || !set_is_empty(self->peers);
 }
 
 bool packet_rule_covers(const struct packet_rule *self, uint8_t node, uint8_t peer) {
-    if (node == CLIENT_OUTSIDE || node == peer || !set_has(self->nodes, node))
+    if (node == CLIENT_EXTERNAL || node == peer || !set_has(self->nodes, node))
         return false;
-    if (peer == CLIENT_OUTSIDE)
-        return self->filter.with_outside;
+    if (peer == CLIENT_EXTERNAL)
+        return self->filter.with_external;
 
     return !names_peers(self) || set_has(self->peers, peer);
 }
 
-bool packet_rules_lie_between(const struct packet_rules *self, uint8_t one, uint8_t other) {
+bool packet_rules_exist_between(const struct packet_rules *self, uint8_t one, uint8_t other) {
     for (const struct packet_rule *rule = self->rule; rule < self->rule + self->count; rule++) {
         if (packet_rule_covers(rule, one, other) || packet_rule_covers(rule, other, one))
             return true;
@@ -72,16 +72,16 @@ bool packet_rules_lie_between(const struct packet_rules *self, uint8_t one, uint
 struct node_set packet_rules_nodes(const struct packet_rules *self) {
     struct node_set nodes = SET_EMPTY;
     for (int i = 0; i < self->count; i++)
-        nodes = set_or(nodes, self->rule[i].nodes);
+        nodes = set_union(nodes, self->rule[i].nodes);
     return nodes;
 }
 
-struct node_set packet_rules_closed_to(const struct packet_rules *self, struct node_set peers) {
+struct node_set packet_rules_blocking_all(const struct packet_rules *self, struct node_set peers) {
     struct node_set nodes = SET_EMPTY;
     for (const struct packet_rule *rule = self->rule; rule < self->rule + self->count; rule++) {
         if (rule->filter.match == MATCH_ALL &&
             (!names_peers(rule) || set_is_empty(set_minus(peers, rule->peers))))
-            nodes = set_or(nodes, rule->nodes);
+            nodes = set_union(nodes, rule->nodes);
     }
 
     return nodes;

@@ -27,15 +27,15 @@ uint8_t setup_count_app_commands(const struct system_setup *setup) {
     return count;
 }
 
-bool header_is_own_system(const struct trace_header *header) {
+bool header_is_custom_system(const struct trace_header *header) {
     return !programs_are_service(&header->programs) && system_setup(header)->system[0] == '\0';
 }
 
 struct node_set header_store(const struct trace_header *header) {
-    return set_minus(set_all(header->elect.nodes), header_copies(header));
+    return set_minus(set_all(header->elect.nodes), header_instances(header));
 }
 
-struct node_set header_copies(const struct trace_header *header) {
+struct node_set header_instances(const struct trace_header *header) {
     return set_all((uint8_t)(header->elect.nodes - system_setup(header)->store_nodes));
 }
 
@@ -46,8 +46,8 @@ struct node_set header_system_nodes(const struct trace_header *header) {
 
 struct node_set header_client_nodes(const struct trace_header *header) {
     const struct kinds *kinds = &header->programs.kinds;
-    return set_or(set_minus(header_system_nodes(header), kinds_non_members(kinds)),
-                  kinds->declared[KIND_PROXY]);
+    return set_union(set_minus(header_system_nodes(header), kinds_non_members(kinds)),
+                     kinds->declared[KIND_PROXY]);
 }
 
 const char *header_leading_role(const struct trace_header *header) {
@@ -91,33 +91,33 @@ struct resources header_cost(const struct trace_header *header) {
 
 bool header_limits_losses(const struct trace_header *header) {
     const struct system_setup *setup = system_setup(header);
-    return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_given);
+    return setup->has_clients && (setup->store_nodes == 0 || setup->max_lost.is_specified);
 }
 
 bool setup_has_server_config(const struct system_setup *setup) {
     return setup->config_paths[0] != '\0' && !setup->assignment.is_only_proxy;
 }
 
-const char *setup_timeouts_words(const struct system_setup *setup) {
+const char *setup_timeouts_text(const struct system_setup *setup) {
     const bool are_short = text_equal(setup->timeouts, "short");
     if (!setup_has_server_config(setup))
         return are_short ? "short timeouts" : "default timeouts";
     return are_short ? "your configuration, otherwise short timeouts" : "your configuration";
 }
 
-void header_add_client(const struct trace_header *header, struct text *out) {
+void header_describe_client(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
-    if (!setup->has_users_client && setup->driver[0] == '\0')
+    if (!setup->has_custom_client && setup->driver[0] == '\0')
         return;
 
     text_addf(out, "the %sdowntime was measured with %s", setup->store_nodes > 0 ? "store's " : "",
-              setup->has_users_client ? "your own client (--client)" : setup->driver);
+              setup->has_custom_client ? "your own client (--client)" : setup->driver);
     if (setup->driver_timeout_us > 0)
         text_addf(out, " and a timeout of %s", summary_time(setup->driver_timeout_us).data);
 }
 
-void header_add_system(const struct trace_header *header, struct text *out) {
+void header_describe_system(const struct trace_header *header, struct text *out) {
     const struct system_setup *setup = system_setup(header);
     if (setup->system[0] != '\0')
-        text_addf(out, "%s, %s", setup->system, setup_timeouts_words(setup));
+        text_addf(out, "%s, %s", setup->system, setup_timeouts_text(setup));
 }

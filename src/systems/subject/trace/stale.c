@@ -8,26 +8,26 @@
 #include "systems/subject/trace/events.h"
 #include "systems/subject/trace/writes.h"
 
-struct stale_stretch stale_stretch_of(const struct event *event) {
-    return (struct stale_stretch){ event->span_from_us,
-                                   time_max(event->span_from_us, event->span_until_us),
-                                   client_of_node(event->node), system_event(event)->server };
+struct stale_interval stale_interval_of(const struct event *event) {
+    return (struct stale_interval){ event->span_from_us,
+                                    time_max(event->span_from_us, event->span_until_us),
+                                    client_of_node(event->node), system_event(event)->server };
 }
 
 void stale_event(struct stale_reads *self, const struct event *event) {
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     if (system_event_kind(event) == SYSTEM_EVENT_READ)
-        self->lookups = own->read_count;
+        self->lookups = payload->read_count;
     if (system_event_kind(event) != SYSTEM_EVENT_STALE)
         return;
 
-    const struct stale_stretch stretch = stale_stretch_of(event);
-    if (self->count == 0 || stale_length_us(&stretch) > stale_length_us(&self->longest))
-        self->longest = stretch;
-    self->count += own->read_count;
+    const struct stale_interval interval = stale_interval_of(event);
+    if (self->count == 0 || stale_length_us(&interval) > stale_length_us(&self->longest))
+        self->longest = interval;
+    self->count += payload->read_count;
 }
 
-void stale_describe_place(const struct stale_stretch *self, struct text *out) {
+void stale_describe_source(const struct stale_interval *self, struct text *out) {
     text_add(out, client_name(self->client).data);
     if (self->server != NODE_NONE)
         text_addf(out, " from %s", node_name(self->server));
@@ -38,7 +38,7 @@ void stale_describe_count(uint64_t count, int64_t longest_us, struct text *out) 
               count > 1 && longest_us == 0 ? "scattered " : "", plural(count));
 }
 
-void stale_describe(uint64_t count, const struct stale_stretch *longest, struct text *out) {
+void stale_describe(uint64_t count, const struct stale_interval *longest, struct text *out) {
     if (count == 0) {
         text_add(out, "no stale reads");
         return;
@@ -48,28 +48,28 @@ void stale_describe(uint64_t count, const struct stale_stretch *longest, struct 
     if (count > 1 && stale_length_us(longest) > 0)
         text_addf(out, ", for up to %s", short_seconds(stale_length_us(longest)).data);
     text_add(out, count > 1 && stale_length_us(longest) == 0 ? " (one by " : " (by ");
-    stale_describe_place(longest, out);
+    stale_describe_source(longest, out);
     text_addf(out, ", at %s)", short_seconds(longest->from_us).data);
 }
 
 void stale_batch_add(struct stale_batch *self, const struct event *event) {
-    const struct stale_stretch stretch = stale_stretch_of(event);
-    if (self->stretches++ == 0)
-        self->whole = stretch;
-    if (stretch.server != self->whole.server)
-        self->whole.server = NODE_NONE;
+    const struct stale_interval interval = stale_interval_of(event);
+    if (self->intervals++ == 0)
+        self->span = interval;
+    if (interval.server != self->span.server)
+        self->span.server = NODE_NONE;
 
-    self->whole.until_us = stretch.until_us;
+    self->span.until_us = interval.until_us;
     self->reads += system_event(event)->read_count;
 }
 
 void stale_batch_describe(const struct stale_batch *self, struct text *out) {
     text_addf(out, "%s STALE read%s by ", short_count(self->reads).data, plural(self->reads));
-    stale_describe_place(&self->whole, out);
+    stale_describe_source(&self->span, out);
     text_add_char(out, ',');
-    writes_describe_times(self->whole.from_us, self->whole.until_us, out);
-    if (self->stretches > 1)
-        text_addf(out, ", in %s stretches", short_count(self->stretches).data);
+    writes_describe_times(self->span.from_us, self->span.until_us, out);
+    if (self->intervals > 1)
+        text_addf(out, ", in %s stretches", short_count(self->intervals).data);
 }
 
 void stale_describe_event(const struct event *event, struct text *out) {

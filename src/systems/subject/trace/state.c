@@ -33,69 +33,69 @@
 /* ---- folding ---- */
 
 static void begin_system(struct state *state, const struct trace_header *header) {
-    struct system_state *own = system_state(state);
-    own->has_clients = system_setup(header)->has_clients;
-    own->is_store = system_setup(header)->store_nodes > 0;
-    own->has_work = own->is_store || programs_print_work(&header->programs);
-    own->has_roles_by_work = own->is_store || system_setup(header)->has_roles_by_work;
-    own->nodes = header_system_nodes(header);
-    own->with_client = header_client_nodes(header);
-    text_copy(own->leading_role, sizeof own->leading_role, header_leading_role(header));
-    own->detector = system_setup(header)->detector;
-    text_copy(own->downtime_remedy, sizeof own->downtime_remedy,
-              system_setup(header)->remedy[REMEDY_DOWNTIME]);
-    own->given_patience_us = system_setup(header)->given_patience_us;
-    own->stated_failover_us = system_setup(header)->stated_failover_us;
-    failovers_init(&own->store.failovers, header_has_many_primaries(header));
+    struct system_state *system = system_state(state);
+    system->has_clients = system_setup(header)->has_clients;
+    system->has_store = system_setup(header)->store_nodes > 0;
+    system->has_work = system->has_store || programs_print_work(&header->programs);
+    system->has_roles_by_work = system->has_store || system_setup(header)->has_roles_by_work;
+    system->nodes = header_system_nodes(header);
+    system->with_client = header_client_nodes(header);
+    text_copy(system->leading_role, sizeof system->leading_role, header_leading_role(header));
+    system->detector = system_setup(header)->detector;
+    text_copy(system->downtime_advice, sizeof system->downtime_advice,
+              system_setup(header)->advice[ADVICE_DOWNTIME]);
+    system->configured_wait_timeout_us = system_setup(header)->configured_wait_timeout_us;
+    system->declared_failover_us = system_setup(header)->declared_failover_us;
+    failovers_init(&system->store.failovers, header_has_many_primaries(header));
 
-    own->writes = (struct writes){
+    system->writes = (struct writes){
         .has_many_leaders = header_has_many_primaries(header),
         .stores_nothing = system_setup(header)->stores_nothing,
-        .has_outside = system_setup(header)->has_outside_client,
+        .has_external_client = system_setup(header)->has_external_client,
         .ready_us = TIME_NEVER,
-        .asked_us = TIME_NEVER,
+        .read_requested_us = TIME_NEVER,
         .checked_us = TIME_PAST,
     };
-    own->health.compares_data = system_setup(header)->compares_members;
+    system->health.compares_data = system_setup(header)->compares_members;
     app_begin(state, header);
-    work_init(&own->work, header);
-    jobs_init(&own->jobs, header);
+    work_init(&system->work, header);
+    jobs_init(&system->jobs, header);
 
     /* The store is known before its nodes have said what they are. */
     for (uint8_t i = 0; i < header->elect.nodes; i++) {
         if (set_has(header_store(header), i))
-            voters_take_role(&state->voters, i, "store");
+            voters_set_role(&state->voters, i, "store");
     }
 }
 
 static void on_command(struct state *state, const struct command *command) {
-    struct system_state *own = system_state(state);
+    struct system_state *system = system_state(state);
     for (uint8_t i = 0; i < state->elect.nodes && command->kind == COMMAND_REVIVE; i++)
-        own->node[i].is_switched_on &= !set_has(command->who, i);
+        system->node[i].is_powered_on_by_peer &= !set_has(command->nodes, i);
 
-    (void)packet_rules_command(&own->packet_rules, command);
-    state->obstructed = packet_rules_nodes(&own->packet_rules);
-    own->was_firewalled |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
+    (void)packet_rules_command(&system->packet_rules, command);
+    state->obstructed = packet_rules_nodes(&system->packet_rules);
+    system->was_firewalled |= system_command_kind(command) == SYSTEM_COMMAND_BLOCK;
 
-    if (command->kind == COMMAND_WIPE && own->is_store &&
-        !set_is_empty(set_and(command->who, own->nodes)))
-        own->tokens.wiped_us = state->now_us;
+    if (command->kind == COMMAND_WIPE && system->has_store &&
+        !set_is_empty(set_intersect(command->nodes, system->nodes)))
+        system->tokens.wiped_us = state->now_us;
     if (system_command_kind(command) == SYSTEM_COMMAND_SEARCH_LOG)
-        log_search_begin(&own->log_search, command);
+        log_search_begin(&system->log_search, command);
 }
 
 /* A node that runs counts as fenced only with the STOP that follows. */
-static void on_fence(struct state_node *node, struct system_node_state *own,
+static void on_fence(struct state_node *node, struct system_node_state *system_node,
                      const struct system_event *fence) {
-    own->is_switched_on = fence->fence_action != FENCE_OFF;
+    system_node->is_powered_on_by_peer = fence->fence_action != FENCE_OFF;
     if (fence->fence_action == FENCE_ON)
         return;
 
-    own->fenced_by = fence->fenced_by;
+    system_node->fenced_by = fence->fenced_by;
     if (node->live)
         node->stop_cause = STOP_BY_PEER;
     else
-        own->fence_count++;
+        system_node->fence_count++;
 }
 
 /* Returns the nodes that run, and whose manager or server has this status. */
@@ -107,31 +107,31 @@ static struct node_set with_component(const struct state *state, enum component_
             found = set_with(found, i);
     }
 
-    return set_and(found, state_live(state));
+    return set_intersect(found, state_live(state));
 }
 
 /* Applies an event to its own node, which must exist. */
 static void on_node(struct state *state, const struct event *event) {
     struct state_node *node = &state->node[event->node];
-    struct system_node_state *own = &system_state(state)->node[event->node];
-    const struct system_event *told = system_event(event);
+    struct system_node_state *system_node = &system_state(state)->node[event->node];
+    const struct system_event *payload = system_event(event);
     const enum system_event_kind kind = system_event_kind(event);
 
     if (event->kind == EVENT_START || event->kind == EVENT_STOP) {
-        own->fence_count += event->kind == EVENT_STOP && node->stop_cause == STOP_BY_PEER;
-        own->is_acting &= node->is_restarting;
-        own->component[COMPONENT_MANAGER] = COMPONENT_RUNS;
-        own->component[COMPONENT_SERVER] = COMPONENT_RUNS;
-    } else if (kind == SYSTEM_EVENT_ACTION && told->action_stage != ACTION_NOT_RUN) {
-        own->is_acting = !action_has_ended(event);
-        node->is_restarting = told->action_stage == ACTION_RESTARTS;
+        system_node->fence_count += event->kind == EVENT_STOP && node->stop_cause == STOP_BY_PEER;
+        system_node->has_running_action &= node->is_restarting;
+        system_node->component[COMPONENT_MANAGER] = COMPONENT_RUNS;
+        system_node->component[COMPONENT_SERVER] = COMPONENT_RUNS;
+    } else if (kind == SYSTEM_EVENT_ACTION && payload->action_stage != ACTION_NOT_RUN) {
+        system_node->has_running_action = !action_has_ended(event);
+        node->is_restarting = payload->action_stage == ACTION_RESTARTS;
         if (node->is_restarting)
             node->stop_cause = STOP_SHUTDOWN;
     } else if (kind == SYSTEM_EVENT_MANAGER || kind == SYSTEM_EVENT_SERVER) {
-        uint8_t *status = &own->component[action_component(event)];
-        *status = (uint8_t)component_after(*status, told->component_change);
+        uint8_t *status = &system_node->component[action_component(event)];
+        *status = (uint8_t)component_status_after(*status, payload->component_change);
     } else if (kind == SYSTEM_EVENT_FENCE) {
-        on_fence(node, own, told);
+        on_fence(node, system_node, payload);
     }
 
     state->partly_down = with_component(state, COMPONENT_IS_DOWN);
@@ -139,7 +139,8 @@ static void on_node(struct state *state, const struct event *event) {
 }
 
 static bool reaches_majority(const struct state *state, uint8_t node) {
-    return state_is_majority(state, set_and(cuts_mutual(&state->cuts, node), state_awake(state)));
+    return state_is_majority(state,
+                             set_intersect(cuts_mutual(&state->cuts, node), state_running(state)));
 }
 
 static enum overlap_kind kind_in_election(const struct state *state,
@@ -176,40 +177,40 @@ static void fold_work(struct state *state, const struct event *event) {
 
 /* Replaces the part of P that the system's file has stated by what the running nodes need. */
 static void adjust_failover(struct state *state) {
-    struct system_state *own = system_state(state);
+    struct system_state *system = system_state(state);
     struct timers *timers = &state->elect.timers;
-    if (own->stated_failover_us == 0 || own->settings.failover_us == 0 ||
-        own->settings.failover_us == own->stated_failover_us)
+    if (system->declared_failover_us == 0 || system->settings.failover_us == 0 ||
+        system->settings.failover_us == system->declared_failover_us)
         return;
 
-    const int64_t rest_us = time_max(timers->vote_timeout_us - own->stated_failover_us, 0);
-    timers_of_system(rest_us + own->settings.failover_us, timers);
-    own->stated_failover_us = own->settings.failover_us;
+    const int64_t rest_us = time_max(timers->vote_timeout_us - system->declared_failover_us, 0);
+    timers_of_system(rest_us + system->settings.failover_us, timers);
+    system->declared_failover_us = system->settings.failover_us;
     state->has_new_timers = true;
-    if (own->given_patience_us == 0)
-        state->patience_us =
-            time_max(state->patience_us, default_patience_us(state->subject, timers->lease_us));
+    if (system->configured_wait_timeout_us == 0)
+        state->wait_timeout_us = time_max(
+            state->wait_timeout_us, default_wait_timeout_us(state->subject, timers->lease_us));
 }
 
 static void fold_system(struct state *state, const struct event *event) {
-    struct system_state *own = system_state(state);
+    struct system_state *system = system_state(state);
     log_quotes_fold(state, event);
-    writes_event(&own->writes, event);
+    writes_event(&system->writes, event);
     health_fold(state, event);
     app_fold(state, event);
-    last_call_event(&own->last_call, event);
-    server_settings_event(&own->settings, event);
-    if (own->has_clients)
-        stale_event(&own->stale, event);
-    if (own->has_work)
+    last_call_event(&system->last_call, event);
+    server_settings_event(&system->settings, event);
+    if (system->has_clients)
+        stale_event(&system->stale, event);
+    if (system->has_work)
         fold_work(state, event);
-    else if (own->app.has_jobs)
-        jobs_event(&own->jobs, state, event);
+    else if (system->app.has_jobs)
+        jobs_event(&system->jobs, state, event);
 
     if (event->kind == EVENT_COMMAND)
         on_command(state, &event->command);
     else if (system_event_kind(event) == SYSTEM_EVENT_SEARCHED)
-        log_search_answer(&own->log_search, event);
+        log_search_set_result(&system->log_search, event);
     else if (event->kind == EVENT_READY ||
              (system_event_kind(event) == SYSTEM_EVENT_SETTING && state_is_ready(state)))
         adjust_failover(state);
@@ -219,109 +220,110 @@ static void fold_system(struct state *state, const struct event *event) {
 
 /* Divides primaries into sides.  The copies of a service pass nothing on between them. */
 static struct sides sides_of(const struct state *state, struct node_set primaries) {
-    const struct node_set awake = set_and(state_awake(state), system_state(state)->nodes);
-    return leaders_sides(&state->cuts, &state->voters.kinds, awake, primaries);
+    const struct node_set running = set_intersect(state_running(state), system_state(state)->nodes);
+    return leaders_sides(&state->cuts, &state->voters.kinds, running, primaries);
 }
 
 /* Finds the leaders of a store and its failovers, as the state does for those of the run. */
-static void follow_store(struct state *state, const struct event *event) {
-    struct system_state *own = system_state(state);
+static void update_store(struct state *state, const struct event *event) {
+    struct system_state *system = system_state(state);
     struct node_set leaders = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (text_equal(state->node[i].role_name, own->leading_role))
+        if (text_equal(state->node[i].role_name, system->leading_role))
             leaders = set_with(leaders, i);
     }
-    leaders = set_and(leaders, set_and(own->nodes, state_awake(state)));
+    leaders = set_intersect(leaders, set_intersect(system->nodes, state_running(state)));
 
-    const bool is_elected =
-        event->kind == EVENT_ROLE && set_has(set_minus(leaders, own->store.leaders), event->node);
+    const bool is_elected = event->kind == EVENT_ROLE &&
+                            set_has(set_minus(leaders, system->store.leaders), event->node);
     if (event->kind == EVENT_COMMAND)
-        failovers_command(&own->store.failovers, state, &event->command);
-    failovers_update(&own->store.failovers, state, event->t_us, leaders, leaders,
+        failovers_on_command(&system->store.failovers, state, &event->command);
+    failovers_update(&system->store.failovers, state, event->t_us, leaders, leaders,
                      is_elected ? event->node : NODE_NONE);
 
     const struct sides sides = sides_of(state, leaders);
     const struct node_set distinct =
-        own->writes.has_many_leaders ? leaders_of_sides(&sides, leaders) : leaders;
-    availability_take_leaders(state, event->t_us, leaders, leaders_are_several(distinct),
-                              &own->store);
+        system->writes.has_many_leaders ? leaders_of_sides(&sides, leaders) : leaders;
+    availability_set_leaders(state, event->t_us, leaders, leaders_are_several(distinct),
+                             &system->store);
 }
 
 static void fold_service(struct state *state, const struct event *event) {
-    struct system_state *own = system_state(state);
+    struct system_state *system = system_state(state);
     fold_system(state, event);
     if (event->kind != EVENT_READY)
         return;
 
     /* What the store did while it started does not count. */
-    own->store = (struct availability){ .since_us = event->t_us };
-    failovers_init(&own->store.failovers, own->writes.has_many_leaders);
-    follow_store(state, event);
+    system->store = (struct availability){ .since_us = event->t_us };
+    failovers_init(&system->store.failovers, system->writes.has_many_leaders);
+    update_store(state, event);
 }
 
 /* Tells the jobs of the faults, and the record of the writes which leaders can have taken them. */
-static void note_claims(struct state *state, const struct event *event) {
-    struct system_state *own = system_state(state);
-    if (own->is_store)
-        follow_store(state, event);
-    jobs_follow_faults(&own->jobs, state, event);
-    if (!own->has_clients)
+static void on_leaders_changed(struct state *state, const struct event *event) {
+    struct system_state *system = system_state(state);
+    if (system->has_store)
+        update_store(state, event);
+    jobs_update_faults(&system->jobs, state, event);
+    if (!system->has_clients)
         return;
 
     const struct node_set leaders = state_system_leaders(state)->leaders;
-    if (own->writes.has_many_leaders)
-        writes_divide(&own->writes, state->now_us, leaders, sides_of(state, leaders));
+    if (system->writes.has_many_leaders)
+        writes_set_primaries(&system->writes, state->now_us, leaders, sides_of(state, leaders));
     else
-        writes_claim(&own->writes, state->now_us, leaders,
-                     state_are_apart(state, leaders, own->nodes));
+        writes_set_leaders(&system->writes, state->now_us, leaders,
+                           state_are_partitioned(state, leaders, system->nodes));
 }
 
 /* ---- questions ---- */
 
 int64_t state_deadline_us(const struct state *state) {
     enum { FAILOVERS = 4, MARGIN_S = 30 };
-    if (system_state(state)->given_patience_us > 0)
-        return system_state(state)->given_patience_us;
+    if (system_state(state)->configured_wait_timeout_us > 0)
+        return system_state(state)->configured_wait_timeout_us;
 
     return FAILOVERS * state_failover_us(state) + MARGIN_S * US_PER_S;
 }
 
-bool state_goes_by_work(const struct state *state) {
-    const struct system_state *own = system_state(state);
-    return own->has_work && (own->is_store || !own->has_clients);
+bool state_is_measured_by_work(const struct state *state) {
+    const struct system_state *system = system_state(state);
+    return system->has_work && (system->has_store || !system->has_clients);
 }
 
 const struct availability *state_system_leaders(const struct state *state) {
-    return system_state(state)->is_store ? &system_state(state)->store : &state->availability;
+    return system_state(state)->has_store ? &system_state(state)->store : &state->availability;
 }
 
-bool state_store_is_away(const struct state *state) {
-    const struct system_state *own = system_state(state);
-    const struct node_set copies = set_minus(set_all(state->elect.nodes), own->nodes);
-    return own->is_store &&
-           set_is_empty(
-               set_minus(own->store.leaders, packet_rules_closed_to(&own->packet_rules, copies)));
+bool state_store_is_unavailable(const struct state *state) {
+    const struct system_state *system = system_state(state);
+    const struct node_set instances = set_minus(set_all(state->elect.nodes), system->nodes);
+    return system->has_store &&
+           set_is_empty(set_minus(system->store.leaders,
+                                  packet_rules_blocking_all(&system->packet_rules, instances)));
 }
 
-struct node_set state_acting(const struct state *state) {
+struct node_set state_nodes_with_action(const struct state *state) {
     struct node_set found = SET_EMPTY;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (state->node[i].live && system_state(state)->node[i].is_acting)
+        if (state->node[i].live && system_state(state)->node[i].has_running_action)
             found = set_with(found, i);
     }
     return found;
 }
 
-bool state_exit_is_commanded(const struct state *state, const struct event *event) {
+bool state_exit_is_expected(const struct state *state, const struct event *event) {
     /* A server that was told to end has no error; see Server.run() of the adapters. */
     return set_has(state->partly_down, event->node) ||
-           (set_has(state_acting(state), event->node) && event->own_text[0] == '\0');
+           (set_has(state_nodes_with_action(state), event->node) && event->custom_text[0] == '\0');
 }
 
 struct outage state_write_outage(const struct state *state, int64_t from_us, int64_t now_us) {
-    const struct write_cost cost = writes_cost(&system_state(state)->writes, from_us, now_us);
-    return (struct outage){ cost.pause_from_us, cost.pause_us, OUTAGE_OWN, NODE_NONE,
-                            "no write succeeded" };
+    const struct write_metrics metrics =
+        writes_metrics(&system_state(state)->writes, from_us, now_us);
+    return (struct outage){ metrics.longest_gap_from_us, metrics.longest_gap_us, OUTAGE_CUSTOM,
+                            NODE_NONE, "no write succeeded" };
 }
 
 /* Clients know better than a node that says that it leads. */
@@ -329,61 +331,62 @@ static void measure_writes(const struct state *state, int64_t now_us, struct ava
     if (!system_state(state)->has_clients)
         return;
 
-    const struct write_cost cost = writes_cost(&system_state(state)->writes, 0, now_us);
-    out->harm_us = cost.two_us;
+    const struct write_metrics metrics = writes_metrics(&system_state(state)->writes, 0, now_us);
+    out->split_brain_us = metrics.split_brain_us;
 }
 
 static struct outage work_outage(const struct work *work, struct work_gap gap) {
-    return (struct outage){ gap.from_us, gap.length_us, OUTAGE_OWN, NODE_NONE,
+    return (struct outage){ gap.from_us, gap.length_us, OUTAGE_CUSTOM, NODE_NONE,
                             work->is_election ? "no node worked" : "no copy worked" };
 }
 
 /* Replaces what the roles say by what the work shows. */
 static void measure_work(const struct state *state, int64_t now_us, struct availability *out) {
     const struct work *work = &system_state(state)->work;
-    const struct work_cost cost = work_cost(work, now_us);
-    out->downtime_us = cost.downtime_us;
-    out->longest_down = work_outage(work, cost.longest);
-    out->last_down = work_outage(work, cost.last);
-    out->until_us = cost.down_at_us;
+    const struct work_metrics metrics = work_metrics(work, now_us);
+    out->downtime_us = metrics.downtime_us;
+    out->longest_outage = work_outage(work, metrics.longest);
+    out->last_outage = work_outage(work, metrics.last);
+    out->until_us = metrics.down_at_us;
 
-    out->harm_us = cost.split_us;
-    out->harmful = cost.worst.nodes;
-    out->last_harm_from_us = cost.latest.from_us;
-    out->last_harm_until_us = cost.latest.until_us;
+    out->split_brain_us = metrics.split_us;
+    out->split_brain_nodes = metrics.worst.nodes;
+    out->last_split_brain_from_us = metrics.latest.from_us;
+    out->last_split_brain_until_us = metrics.latest.until_us;
 
     /* A gap that may yet turn out to be a usual one is still the last worker's time. */
-    out->able = cost.is_down ? SET_EMPTY : work_all_workers(work, now_us);
-    if (!cost.is_down && set_is_empty(out->able) && out->failovers.leader != NODE_NONE)
-        out->able = set_of(out->failovers.leader);
+    out->serving = metrics.is_down ? SET_EMPTY : work_all_workers(work, now_us);
+    if (!metrics.is_down && set_is_empty(out->serving) && out->failovers.leader != NODE_NONE)
+        out->serving = set_of(out->failovers.leader);
 }
 
 static void measure(const struct state *state, int64_t now_us, struct availability *out) {
-    if (state_goes_by_work(state))
+    if (state_is_measured_by_work(state))
         measure_work(state, now_us, out);
     else
         measure_writes(state, now_us, out);
 }
 
 static const struct summary_source *summary_source(const struct state *state) {
-    return state_goes_by_work(state) ? work_summary_source(state) : client_summary_source(state);
+    return state_is_measured_by_work(state) ? work_summary_source(state)
+                                            : client_summary_source(state);
 }
 
-static bool reflects(const struct state *state, const struct command *command) {
-    const struct system_state *own = system_state(state);
+static bool is_in_effect(const struct state *state, const struct command *command) {
+    const struct system_state *system = system_state(state);
     if (command_changes_rules(command)) {
-        struct packet_rules rules = own->packet_rules;
+        struct packet_rules rules = system->packet_rules;
         return packet_rules_command(&rules, command) == RULES_UNCHANGED;
     }
 
-    if (!command_strikes_component(command))
+    if (!command_targets_component(command))
         return false;
 
-    const enum component_status struck =
+    const enum component_status expected =
         command_ends_component(command) ? COMPONENT_IS_DOWN : COMPONENT_IS_PAUSED;
     for (uint8_t i = 0; i < state->elect.nodes; i++) {
-        if (set_has(command->who, i) &&
-            own->node[i].component[command_component(command)] != struck)
+        if (set_has(command->nodes, i) &&
+            system->node[i].component[command_component(command)] != expected)
             return false;
     }
 
@@ -392,60 +395,61 @@ static bool reflects(const struct state *state, const struct command *command) {
 
 /* Do rules lie between the leader and a majority, or the outside client? */
 static bool is_behind_firewall(const struct state *state, uint8_t leader) {
-    struct node_set open = SET_EMPTY;
+    struct node_set unfiltered = SET_EMPTY;
     for (uint8_t node = 0; node < state->elect.nodes; node++) {
-        if (!packet_rules_lie_between(&system_state(state)->packet_rules, leader, node))
-            open = set_with(open, node);
+        if (!packet_rules_exist_between(&system_state(state)->packet_rules, leader, node))
+            unfiltered = set_with(unfiltered, node);
     }
 
-    return set_count(open) == 1 || !state_is_majority(state, open) ||
-           packet_rules_lie_between(&system_state(state)->packet_rules, leader, CLIENT_OUTSIDE);
+    return set_count(unfiltered) == 1 || !state_is_majority(state, unfiltered) ||
+           packet_rules_exist_between(&system_state(state)->packet_rules, leader, CLIENT_EXTERNAL);
 }
 
-static enum strike strikes(const struct state *state, const struct command *command,
-                           uint8_t leader) {
+static enum fault_effect effect_on_leader(const struct state *state, const struct command *command,
+                                          uint8_t leader) {
     const enum system_command_kind kind = system_command_kind(command);
     if (command_changes_rules(command) && !is_behind_firewall(state, leader))
-        return STRIKE_CLEARS;
+        return FAULT_EFFECT_CLEAR;
     if (kind == SYSTEM_COMMAND_BLOCK)
-        return STRIKE_OBSTRUCTS;
+        return FAULT_EFFECT_OBSTRUCT;
     if (kind == SYSTEM_COMMAND_RESET)
-        return command->from == leader || command->to == leader ? STRIKE_HITS : STRIKE_MISSES;
+        return command->from == leader || command->to == leader ? FAULT_EFFECT_HIT
+                                                                : FAULT_EFFECT_NONE;
 
-    const bool leaves =
-        command_strikes_component(command) ||
-        (kind == SYSTEM_COMMAND_CALL &&
-         (text_equal(action_of(command), VERB_RESIGN) || action_restarts_node(action_of(command))));
-    return leaves && set_has(command->who, leader) ? STRIKE_HITS : STRIKE_MISSES;
+    const bool removes_leader =
+        command_targets_component(command) ||
+        (kind == SYSTEM_COMMAND_CALL && (text_equal(command_action(command), VERB_RESIGN) ||
+                                         action_restarts_node(command_action(command))));
+    return removes_leader && set_has(command->nodes, leader) ? FAULT_EFFECT_HIT : FAULT_EFFECT_NONE;
 }
 
 const struct subject_trace system_trace = {
     .commands = system_commands,
     .events = system_events,
     .header_fields = system_setup_fields,
-    .wrote_header = system_wrote_header,
+    .matches_header = system_wrote_header,
     .check_header = system_check_header,
     .begin = begin_system,
     .fold = fold_system,
-    .leaders_changed = note_claims,
+    .leaders_changed = on_leaders_changed,
     .measure = measure,
     .summary_source = summary_source,
     .measure_app = app_measure,
-    .reflects = reflects,
-    .strikes = strikes,
+    .reflects = is_in_effect,
+    .effect_on_leader = effect_on_leader,
 };
 
 const struct subject_trace service_trace = {
     .commands = system_commands,
     .events = system_events,
     .header_fields = system_setup_fields,
-    .wrote_header = service_wrote_header,
+    .matches_header = service_wrote_header,
     .check_header = system_check_header,
     .begin = begin_system,
     .fold = fold_service,
-    .leaders_changed = note_claims,
+    .leaders_changed = on_leaders_changed,
     .measure = measure_work,
     .summary_source = work_summary_source,
-    .reflects = reflects,
-    .strikes = strikes,
+    .reflects = is_in_effect,
+    .effect_on_leader = effect_on_leader,
 };

@@ -15,96 +15,98 @@
 #define TAKEOVER_US US_PER_S
 
 /* Makes a copy's token the latest clash of its kind. */
-static void note_clash(struct token_clash *latest, const struct tokens *self, uint8_t number,
-                       uint8_t node, int64_t t_us) {
+static void record_conflict(struct token_conflict *latest, const struct tokens *self,
+                            uint8_t number, uint8_t node, int64_t t_us) {
     const struct token_lock *lock = &self->lock[number];
-    *latest = (struct token_clash){
+    *latest = (struct token_conflict){
         .number = latest->number + 1,
         .lock = number,
         .node = node,
         .earlier_node = lock->holder,
-        .token = lock->copy[node].token,
+        .token = lock->instance[node].token,
         .earlier_token = lock->highest,
         .t_us = t_us,
     };
 }
 
-static void note_wrong(struct tokens *self, uint8_t number, uint8_t node, int64_t t_us) {
-    struct token_copy *copy = &self->lock[number].copy[node];
-    if (!copy->is_wrong)
-        note_clash(&self->wrong, self, number, node, t_us);
-    copy->is_wrong = true;
+static void record_wrong(struct tokens *self, uint8_t number, uint8_t node, int64_t t_us) {
+    struct token_instance *instance = &self->lock[number].instance[node];
+    if (!instance->is_wrong)
+        record_conflict(&self->wrong, self, number, node, t_us);
+    instance->is_wrong = true;
 }
 
 /* The copy is at work at t_us, with the token of its last line. */
 static void on_work(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
                     int64_t t_us) {
     struct token_lock *lock = &self->lock[number];
-    struct token_copy *copy = &lock->copy[node];
+    struct token_instance *instance = &lock->instance[node];
     if (lock->worker != node)
-        lock->alone_us = t_us;
+        lock->alone_since_us = t_us;
     lock->worker = node;
-    if (!copy->has_token || copy->token == lock->highest || copy->is_wrong)
+    if (!instance->has_token || instance->token == lock->highest || instance->is_wrong)
         return;
 
-    if (!copy->is_late)
-        note_clash(&self->late, self, number, node, t_us);
-    copy->is_late = true;
+    if (!instance->is_late)
+        record_conflict(&self->late, self, number, node, t_us);
+    instance->is_late = true;
 
     /* Jobs run side by side, so one that outlasts the others takes nothing over. */
-    if (copy->has_returned && !(work->is_belief && work->groups.has_job) &&
-        t_us - lock->alone_us > work_idle_us(work, number) + TAKEOVER_US)
-        note_wrong(self, number, node, t_us);
+    if (instance->has_returned && !(work->uses_begin_end && work->groups.has_job) &&
+        t_us - lock->alone_since_us > work_idle_us(work, number) + TAKEOVER_US)
+        record_wrong(self, number, node, t_us);
 }
 
 /* Can the copy have got this token at a time when it was the highest? */
 static bool can_be_late(const struct token_lock *lock, uint8_t node, uint64_t token,
                         bool is_same_process) {
-    const struct token_copy *copy = &lock->copy[node];
-    if (is_same_process && token <= copy->token)
-        return token == copy->token;
+    const struct token_instance *instance = &lock->instance[node];
+    if (is_same_process && token <= instance->token)
+        return token == instance->token;
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        if (lock->copy[i].has_token && lock->copy[i].token == token)
+        if (lock->instance[i].has_token && lock->instance[i].token == token)
             return false;
     }
 
-    return token > copy->floor && token < lock->highest;
+    return token > instance->lower_bound && token < lock->highest;
 }
 
 /* Does a copy that no fault has held up end its late work, and begin anew with the same token? */
-static bool reuses_old_token(const struct token_copy *copy, const struct work *work, uint8_t node,
-                             uint64_t token) {
-    return work->is_belief && work->fault_us == 0 && copy->is_late && token == copy->token &&
-           work->copy[node].told_us > copy->line_us;
+static bool reuses_old_token(const struct token_instance *instance, const struct work *work,
+                             uint8_t node, uint64_t token) {
+    return work->uses_begin_end && work->fault_us == 0 && instance->is_late &&
+           token == instance->token && work->instance[node].ended_us > instance->line_us;
 }
 
-static void take_highest(struct token_lock *lock, uint8_t node, uint64_t token, int64_t t_us) {
+static void set_highest(struct token_lock *lock, uint8_t node, uint64_t token, int64_t t_us) {
     for (uint8_t i = 0; i < NODES_MAX && !lock->has_token; i++)
-        lock->copy[i].floor = token;
+        lock->instance[i].lower_bound = token;
 
     lock->has_token = true;
     lock->highest = token;
     lock->holder = node;
-    lock->taken_us = t_us;
+    lock->acquired_us = t_us;
     lock->worker = node;
-    lock->copy[node] = (struct token_copy){
-        .token = token, .floor = lock->copy[node].floor, .line_us = t_us, .has_token = true
-    };
+    lock->instance[node] = (struct token_instance){ .token = token,
+                                                    .lower_bound = lock->instance[node].lower_bound,
+                                                    .line_us = t_us,
+                                                    .has_token = true };
 }
 
 /* Has the copy given the lock up after since_us, so that it holds it anew if it works at t_us? */
-static bool has_retaken(const struct work *work, uint8_t lock, uint8_t node, int64_t since_us,
-                        int64_t t_us) {
-    const struct work_copy *copy = &work->copy[node];
-    if (copy->started_us > since_us && copy->started_us <= t_us)
+static bool has_reacquired(const struct work *work, uint8_t lock, uint8_t node, int64_t since_us,
+                           int64_t t_us) {
+    const struct work_instance *instance = &work->instance[node];
+    if (instance->started_us > since_us && instance->started_us <= t_us)
         return true;
 
     /* A line of --ends may be about a job or another lock, and a last batch may follow it. */
-    const bool ends_hold =
+    const bool ends_releases_lock =
         work->lock_count == 1 && !work->groups.has_job && !work_has_breaks(work, lock);
-    return ends_hold && copy->told_us > since_us &&
-           (work->is_belief || t_us - copy->told_us > work_idle_us(work, lock) + TAKEOVER_US);
+    return ends_releases_lock && instance->ended_us > since_us &&
+           (work->uses_begin_end ||
+            t_us - instance->ended_us > work_idle_us(work, lock) + TAKEOVER_US);
 }
 
 /* A holder may get its own number again, but not from a store that has forgotten it. */
@@ -112,23 +114,23 @@ static void repeat_highest(struct tokens *self, const struct work *work, uint8_t
                            int64_t t_us) {
     struct token_lock *lock = &self->lock[number];
     lock->worker = lock->holder;
-    lock->copy[lock->holder].token = lock->highest;
-    lock->copy[lock->holder].line_us = t_us;
-    if (!has_retaken(work, number, lock->holder, lock->taken_us, t_us))
+    lock->instance[lock->holder].token = lock->highest;
+    lock->instance[lock->holder].line_us = t_us;
+    if (!has_reacquired(work, number, lock->holder, lock->acquired_us, t_us))
         return;
 
-    if (self->wiped_us > lock->taken_us)
-        note_wrong(self, number, lock->holder, t_us);
-    lock->taken_us = t_us;
+    if (self->wiped_us > lock->acquired_us)
+        record_wrong(self, number, lock->holder, t_us);
+    lock->acquired_us = t_us;
 }
 
 static void on_token(struct tokens *self, const struct work *work, uint8_t number, uint8_t node,
                      uint64_t token, int64_t t_us) {
     struct token_lock *lock = &self->lock[number];
-    struct token_copy *copy = &lock->copy[node];
-    const struct work_copy *process = &work->copy[node];
+    struct token_instance *instance = &lock->instance[node];
+    const struct work_instance *process = &work->instance[node];
     if (!lock->has_token || token > lock->highest) {
-        take_highest(lock, node, token, t_us);
+        set_highest(lock, node, token, t_us);
         return;
     }
 
@@ -141,26 +143,26 @@ static void on_token(struct tokens *self, const struct work *work, uint8_t numbe
     if (t_us < process->started_us)
         return;
 
-    const bool is_same_process = copy->has_token && copy->line_us >= process->started_us;
+    const bool is_same_process = instance->has_token && instance->line_us >= process->started_us;
     const bool is_wrong = !can_be_late(lock, node, token, is_same_process) ||
-                          reuses_old_token(copy, work, node, token);
+                          reuses_old_token(instance, work, node, token);
     const int64_t idle_us = work_idle_us(work, number);
-    if (!is_same_process || t_us - copy->line_us > idle_us) {
-        copy->has_returned = t_us - idle_us > process->resumed_us;
-        lock->alone_us = t_us;
+    if (!is_same_process || t_us - instance->line_us > idle_us) {
+        instance->has_returned = t_us - idle_us > process->resumed_us;
+        lock->alone_since_us = t_us;
     }
 
-    copy->has_token = true;
-    copy->token = token;
-    copy->line_us = t_us;
+    instance->has_token = true;
+    instance->token = token;
+    instance->line_us = t_us;
     if (is_wrong)
-        note_wrong(self, number, node, t_us);
+        record_wrong(self, number, node, t_us);
     on_work(self, work, number, node, t_us);
 }
 
 static void on_line(struct tokens *self, const struct work *work, const struct event *event) {
     const char *digits = work_line(event)->token;
-    const uint8_t number = work_find_lock(work, event->own_name);
+    const uint8_t number = work_find_lock(work, event->custom_name);
     uint64_t token;
     if (system_event(event)->work_kind != WORK_ENDS && number < work->lock_count &&
         text_parse_uint(digits, strlen(digits), &token))
@@ -169,8 +171,8 @@ static void on_line(struct tokens *self, const struct work *work, const struct e
 }
 
 /* With --begins, a copy works without further lines. */
-static void follow_beliefs(struct tokens *self, const struct work *work, uint8_t number,
-                           int64_t t_us) {
+static void update_open_work(struct tokens *self, const struct work *work, uint8_t number,
+                             int64_t t_us) {
     const struct node_set workers = work_workers(work, number, t_us);
     for (uint8_t node = 0; node < NODES_MAX; node++) {
         if (set_has(workers, node))
@@ -186,38 +188,38 @@ void tokens_event(struct tokens *self, const struct work *work, const struct eve
 
     for (uint8_t i = 0; i < work->lock_count; i++) {
         if (event->kind == EVENT_START || system_event_kind(event) == SYSTEM_EVENT_EXIT)
-            self->lock[i].copy[event->node].floor = self->lock[i].highest;
-        if (work->is_belief)
-            follow_beliefs(self, work, i, event->t_us);
+            self->lock[i].instance[event->node].lower_bound = self->lock[i].highest;
+        if (work->uses_begin_end)
+            update_open_work(self, work, i, event->t_us);
     }
 }
 
 /* ---- words ---- */
 
-void token_clash_describe(const struct token_clash *self, struct text *out) {
+void token_conflict_describe(const struct token_conflict *self, struct text *out) {
     text_addf(out, "token %" PRIu64 " after %s had used token %" PRIu64, self->token,
               self->earlier_node == self->node ? "it" : node_name(self->earlier_node),
               self->earlier_token);
 }
 
-static void describe_clash(const struct token_clash *self, const char *verb,
-                           const struct work *work, struct text *out) {
+static void describe_conflict(const struct token_conflict *self, const char *verb,
+                              const struct work *work, struct text *out) {
     text_addf(out, "%s %s with ", node_name(self->node), verb);
-    token_clash_describe(self, out);
+    token_conflict_describe(self, out);
     work_add_lock(work->lock[self->lock].name, out);
 }
 
 void tokens_describe_wrong(const struct tokens *self, const struct work *work, struct text *out) {
-    const struct token_clash *wrong = &self->wrong;
+    const struct token_conflict *wrong = &self->wrong;
     if (wrong->number > 0)
-        describe_clash(wrong, wrong->node == wrong->earlier_node ? "began anew" : "took over", work,
-                       out);
+        describe_conflict(wrong, wrong->node == wrong->earlier_node ? "began anew" : "took over",
+                          work, out);
 }
 
 void tokens_describe_late(const struct tokens *self, const struct work *work, struct text *out) {
     if (self->late.number == 0)
         return;
 
-    describe_clash(&self->late, "worked", work, out);
+    describe_conflict(&self->late, "worked", work, out);
     text_add(out, ": the resource must refuse that work");
 }

@@ -26,29 +26,30 @@
 
 /* The idle time is twice the longest usual gap and this much: 0.6 s for ten lines a second. */
 #define IDLE_MARGIN_US (400 * US_PER_MS)
-#define LEARN_LEAST_US (2 * US_PER_S)
+#define LEARN_MIN_US (2 * US_PER_S)
 #define FIRST_JOBS_US                                                                              \
     (15 * US_PER_S) /* so long, what looked like a lock may turn out to be a job */
 enum {
     LEARN_GAPS = 2,
-    ALIKE_FACTOR = 3, /* two gaps are a rhythm if neither is more than so many times the other */
+    SIMILAR_GAP_FACTOR =
+        3, /* two gaps are a rhythm if neither is more than so many times the other */
 };
 
 void work_init(struct work *self, const struct trace_header *header) {
     memset(self, 0, sizeof *self);
-    self->is_belief = system_setup(header)->works[0] == '\0';
+    self->uses_begin_end = system_setup(header)->works[0] == '\0';
     self->every_us = system_setup(header)->every_us;
-    self->given_idle_us = system_setup(header)->idle_us;
+    self->configured_idle_us = system_setup(header)->idle_us;
     self->is_election = !programs_are_service(&header->programs);
     self->groups = system_setup(header)->groups;
     self->ready_us = TIME_NEVER;
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        self->copy[i] = (struct work_copy){ .worked_us = TIME_PAST,
-                                            .told_us = TIME_PAST,
-                                            .paused_us = TIME_PAST,
-                                            .resumed_us = TIME_PAST,
-                                            .started_us = TIME_PAST,
-                                            .unanswered_us = TIME_NEVER };
+        self->instance[i] = (struct work_instance){ .worked_us = TIME_PAST,
+                                                    .ended_us = TIME_PAST,
+                                                    .paused_us = TIME_PAST,
+                                                    .resumed_us = TIME_PAST,
+                                                    .started_us = TIME_PAST,
+                                                    .store_wait_since_us = TIME_NEVER };
     }
 }
 
@@ -66,8 +67,8 @@ static int64_t longest_similar_gap_us(int64_t gap_us) {
 }
 
 static int64_t idle_us(const struct work *self, const struct work_lock *lock) {
-    return self->given_idle_us > 0 ? self->given_idle_us
-                                   : longest_similar_gap_us(lock->usual_gap_us);
+    return self->configured_idle_us > 0 ? self->configured_idle_us
+                                        : longest_similar_gap_us(lock->usual_gap_us);
 }
 
 int64_t work_idle_us(const struct work *self, uint8_t lock) {
@@ -75,44 +76,47 @@ int64_t work_idle_us(const struct work *self, uint8_t lock) {
 }
 
 /* With --begins, these are the copies that count as working now. */
-static struct node_set believers(const struct work *self, const struct work_lock *lock) {
-    return set_and(lock->open, self->awake);
+static struct node_set active_instances(const struct work *self, const struct work_lock *lock) {
+    return set_intersect(lock->open, self->running);
 }
 
 /* With --begins, these are the copies that overlap now, or none. */
-static struct node_set rivals(const struct work *self, const struct work_lock *lock) {
-    const struct node_set working = believers(self, lock);
+static struct node_set overlapping_instances(const struct work *self,
+                                             const struct work_lock *lock) {
+    const struct node_set working = active_instances(self, lock);
     if (!leaders_are_several(working))
         return SET_EMPTY;
 
     return self->groups.has_job
-               ? open_jobs_rivals(&self->open_jobs, work_find_lock(self, lock->name), working)
+               ? open_jobs_overlapping(&self->open_jobs, work_find_lock(self, lock->name), working)
                : working;
 }
 
-static bool is_rhythm_given(const struct work *self) {
-    return self->given_idle_us > 0 || self->every_us > 0;
+static bool is_cadence_configured(const struct work *self) {
+    return self->configured_idle_us > 0 || self->every_us > 0;
 }
 
 /* A job begins or ends at t_us.  The gap after a short job is as long as the time from one
  * beginning to the next, however long the first jobs happen to be. */
 static void learn_period(const struct work *self, struct work_lock *lock, int64_t t_us) {
     const bool is_early = lock->begins <= LEARN_GAPS && t_us - lock->first_us <= FIRST_JOBS_US;
-    if (is_rhythm_given(self) || lock->begins == 0 || (self->is_election && !self->groups.has_job))
+    if (is_cadence_configured(self) || lock->begins == 0 ||
+        (self->is_election && !self->groups.has_job))
         return;
 
-    const bool has_ended = self->copy[lock->worker].told_us >= lock->begun_us;
-    if (!lock->is_learnt || (is_early && has_ended && self->fault_us == 0))
+    const bool has_ended = self->instance[lock->worker].ended_us >= lock->begun_us;
+    if (!lock->is_learned || (is_early && has_ended && self->fault_us == 0))
         lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->begun_us);
 }
 
 /* A service may print in bursts, so a silence that is longer than any before has to end first. */
-static bool knows_rhythm(const struct work *self, const struct work_lock *lock, int64_t now_us) {
+static bool is_cadence_known(const struct work *self, const struct work_lock *lock,
+                             int64_t now_us) {
     const int64_t seen_us = now_us - lock->first_us;
-    const bool is_at_work = !set_is_empty(believers(self, lock));
-    if (is_rhythm_given(self))
+    const bool is_at_work = !set_is_empty(active_instances(self, lock));
+    if (is_cadence_configured(self))
         return true;
-    if (seen_us < time_max(LEARN_LEAST_US, 2 * lock->usual_gap_us))
+    if (seen_us < time_max(LEARN_MIN_US, 2 * lock->usual_gap_us))
         return false;
     if (is_at_work && self->groups.has_job)
         return lock->begins > LEARN_GAPS;
@@ -123,9 +127,9 @@ static bool knows_rhythm(const struct work *self, const struct work_lock *lock, 
            (is_at_work || now_us - lock->last_us <= lock->usual_gap_us + WORK_LAG_US);
 }
 
-bool work_rhythm_is_known(const struct work *self, int64_t now_us) {
+bool work_cadence_is_known(const struct work *self, int64_t now_us) {
     for (uint8_t i = 0; i < self->lock_count; i++) {
-        if (!knows_rhythm(self, &self->lock[i], now_us))
+        if (!is_cadence_known(self, &self->lock[i], now_us))
             return false;
     }
 
@@ -138,7 +142,7 @@ bool work_rhythm_is_known(const struct work *self, int64_t now_us) {
 static struct work_gap gap_until(const struct work *self, const struct work_lock *lock,
                                  int64_t until_us) {
     const int64_t from_us = time_max(lock->last_us, self->ready_us);
-    if (!lock->is_learnt || until_us - lock->last_us <= idle_us(self, lock) || until_us <= from_us)
+    if (!lock->is_learned || until_us - lock->last_us <= idle_us(self, lock) || until_us <= from_us)
         return (struct work_gap){ 0 };
     return (struct work_gap){ from_us, until_us - from_us };
 }
@@ -156,12 +160,12 @@ static void count_gap(struct work_lock *lock, struct work_gap gap) {
 /* Somebody works at t_us, and nobody has since lock->last_us. */
 static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_us) {
     count_gap(lock, gap_until(self, lock, t_us));
-    if (!lock->is_learnt && t_us > lock->first_us) {
+    if (!lock->is_learned && t_us > lock->first_us) {
         lock->gaps++;
-        if (!is_rhythm_given(self))
+        if (!is_cadence_configured(self))
             lock->usual_gap_us = time_max(lock->usual_gap_us, t_us - lock->last_us);
         /* A lock that shows up only later has to be learnt on the way. */
-        lock->is_learnt = self->ready_us != TIME_NEVER && knows_rhythm(self, lock, t_us);
+        lock->is_learned = self->ready_us != TIME_NEVER && is_cadence_known(self, lock, t_us);
     }
 
     lock->last_us = t_us;
@@ -169,7 +173,7 @@ static void end_gap(const struct work *self, struct work_lock *lock, int64_t t_u
 
 /* ---- overlaps ---- */
 
-static void keep_worst(struct work_overlap *worst, const struct work_overlap *overlap) {
+static void update_worst(struct work_overlap *worst, const struct work_overlap *overlap) {
     if (overlap->number == 0)
         return;
     if (worst->number == 0 || worst->number == overlap->number ||
@@ -180,7 +184,7 @@ static void keep_worst(struct work_overlap *worst, const struct work_overlap *ov
 /* Begins an overlap of two copies at from_us. */
 static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one, uint8_t other,
                           int64_t from_us) {
-    const bool one_is_old = lock->stretch[one].held_us < lock->stretch[other].held_us;
+    const bool one_is_old = lock->interval[one].held_since_us < lock->interval[other].held_since_us;
     const uint8_t old_holder = one_is_old ? one : other;
     lock->overlap = (struct work_overlap){
         .number = ++self->overlap_count,
@@ -188,8 +192,8 @@ static void begin_overlap(struct work *self, struct work_lock *lock, uint8_t one
         .old_holder = old_holder,
         .new_holder = one_is_old ? other : one,
         .nodes = set_with(set_of(one), other),
-        .after_pause =
-            lock->stretch[old_holder].after_pause && lock->stretch[old_holder].first_us >= from_us,
+        .after_pause = lock->interval[old_holder].after_pause &&
+                       lock->interval[old_holder].first_us >= from_us,
         .from_us = from_us,
         .until_us = from_us,
     };
@@ -212,13 +216,14 @@ static void extend_overlap(const struct work *self, struct work_lock *lock, int6
 static int64_t slow_gap_us(const struct work *self, const struct work_lock *lock, uint8_t steady,
                            uint8_t late, int64_t from_us) {
     const struct work_overlap *overlap = &lock->overlap;
-    const struct work_copy *copy = &self->copy[late];
+    const struct work_instance *instance = &self->instance[late];
     if (overlap->number == 0 || !set_has(overlap->nodes, late) ||
-        lock->stretch[steady].first_us > overlap->until_us)
+        lock->interval[steady].first_us > overlap->until_us)
         return 0;
 
-    const int64_t broken_us = time_max(time_max(copy->resumed_us, copy->started_us), copy->told_us);
-    return broken_us > overlap->until_us ? 0 : from_us - overlap->until_us;
+    const int64_t interrupted_us =
+        time_max(time_max(instance->resumed_us, instance->started_us), instance->ended_us);
+    return interrupted_us > overlap->until_us ? 0 : from_us - overlap->until_us;
 }
 
 /* Notes that `late` has worked from from_us to until_us, within a gap of the copy `steady`. */
@@ -230,8 +235,8 @@ static void add_overlap(struct work *self, struct work_lock *lock, uint8_t stead
 
     if (overlap->number != 0 && from_us - overlap->until_us <= idle_us(self, lock)) {
         overlap->nodes = set_with(set_with(overlap->nodes, steady), late);
-    } else if (gap_us > 0 && gap_us <= ALIKE_FACTOR * before_us &&
-               before_us <= ALIKE_FACTOR * gap_us) {
+    } else if (gap_us > 0 && gap_us <= SIMILAR_GAP_FACTOR * before_us &&
+               before_us <= SIMILAR_GAP_FACTOR * gap_us) {
         /* It keeps coming back, so it has been at work in the gap before this one, too. */
         const int64_t earlier_us = overlap->is_slow ? 0 : before_us;
         overlap->from_us -= earlier_us;
@@ -246,111 +251,113 @@ static void add_overlap(struct work *self, struct work_lock *lock, uint8_t stead
     }
 
     extend_overlap(self, lock, from_us, until_us);
-    keep_worst(&self->worst, overlap);
+    update_worst(&self->worst, overlap);
 }
 
 /* ---- pieces of work ---- */
 
 /* Can the copy's latest stretch go on with a line at t_us? */
-static bool goes_on(const struct work *self, const struct work_lock *lock, uint8_t node,
-                    int64_t t_us) {
-    const struct work_stretch *stretch = &lock->stretch[node];
-    const struct work_copy *copy = &self->copy[node];
-    if (stretch->is_closed || t_us - stretch->last_us > idle_us(self, lock))
+static bool continues_interval(const struct work *self, const struct work_lock *lock, uint8_t node,
+                               int64_t t_us) {
+    const struct work_interval *interval = &lock->interval[node];
+    const struct work_instance *instance = &self->instance[node];
+    if (interval->is_closed || t_us - interval->last_us > idle_us(self, lock))
         return false;
 
     /* A line from just before a pause or a kill becomes an event only after it. */
-    const int64_t broken_us = time_max(copy->resumed_us, copy->started_us);
-    return broken_us <= stretch->last_us || broken_us > t_us;
+    const int64_t interrupted_us = time_max(instance->resumed_us, instance->started_us);
+    return interrupted_us <= interval->last_us || interrupted_us > t_us;
 }
 
-static void begin_stretch(const struct work *self, struct work_lock *lock, uint8_t node,
-                          int64_t t_us) {
-    struct work_stretch *stretch = &lock->stretch[node];
-    const struct work_copy *copy = &self->copy[node];
-    const bool has_let_go = stretch->is_closed || copy->started_us > stretch->last_us;
+static void begin_interval(const struct work *self, struct work_lock *lock, uint8_t node,
+                           int64_t t_us) {
+    struct work_interval *interval = &lock->interval[node];
+    const struct work_instance *instance = &self->instance[node];
+    const bool has_released = interval->is_closed || instance->started_us > interval->last_us;
 
-    stretch->after_pause = !has_let_go && copy->resumed_us > stretch->last_us &&
-                           copy->paused_us - stretch->last_us <= idle_us(self, lock);
-    if (has_let_go || (self->is_election && !stretch->after_pause) ||
+    interval->after_pause = !has_released && instance->resumed_us > interval->last_us &&
+                            instance->paused_us - interval->last_us <= idle_us(self, lock);
+    if (has_released || (self->is_election && !interval->after_pause) ||
         t_us - lock->last_us > idle_us(self, lock))
-        stretch->held_us = t_us;
-    stretch->first_us = t_us;
-    stretch->is_closed = false;
+        interval->held_since_us = t_us;
+    interval->first_us = t_us;
+    interval->is_closed = false;
 }
 
 /* Updates the pace of a copy with its line at t_us. */
 static void track_pace(const struct work *self, struct work_lock *lock, uint8_t node,
                        int64_t t_us) {
-    struct work_stretch *own = &lock->stretch[node];
-    const struct work_copy *copy = &self->copy[node];
-    const int64_t broken_us =
-        time_max(time_max(copy->resumed_us, copy->started_us), self->fault_us);
-    if (own->is_closed || broken_us >= own->last_us || t_us - own->last_us > UINT32_MAX) {
-        own->gap_us = 0;
-        own->paced_us = t_us;
+    struct work_interval *interval = &lock->interval[node];
+    const struct work_instance *instance = &self->instance[node];
+    const int64_t interrupted_us =
+        time_max(time_max(instance->resumed_us, instance->started_us), self->fault_us);
+    if (interval->is_closed || interrupted_us >= interval->last_us ||
+        t_us - interval->last_us > UINT32_MAX) {
+        interval->gap_us = 0;
+        interval->paced_since_us = t_us;
         return;
     }
 
-    const int64_t gap_us = t_us - own->last_us;
-    if (gap_us > longest_similar_gap_us(own->gap_us) ||
-        own->gap_us > longest_similar_gap_us(gap_us))
-        own->paced_us = own->last_us;
-    own->gap_us = (uint32_t)gap_us;
+    const int64_t gap_us = t_us - interval->last_us;
+    if (gap_us > longest_similar_gap_us(interval->gap_us) ||
+        interval->gap_us > longest_similar_gap_us(gap_us))
+        interval->paced_since_us = interval->last_us;
+    interval->gap_us = (uint32_t)gap_us;
 }
 
 /* Has the copy kept a pace that is slower than the idle time for at least two gaps? */
 static bool has_slow_pace(const struct work *self, const struct work_lock *lock, uint8_t node) {
-    const struct work_stretch *stretch = &lock->stretch[node];
-    return stretch->gap_us > idle_us(self, lock) &&
-           stretch->last_us - stretch->paced_us > stretch->gap_us;
+    const struct work_interval *interval = &lock->interval[node];
+    return interval->gap_us > idle_us(self, lock) &&
+           interval->last_us - interval->paced_since_us > interval->gap_us;
 }
 
 /* Counts the overlaps of a slow copy, which has just printed a line, with other slow ones. */
 static void add_slow_overlaps(struct work *self, struct work_lock *lock, uint8_t node) {
-    const bool takes_turns = work_is_scheduled(self) || (!self->is_election && lock->turns > 0);
-    if (takes_turns || !lock->is_learnt || !has_slow_pace(self, lock, node))
+    const bool is_alternating =
+        work_is_scheduled(self) || (!self->is_election && lock->handovers > 0);
+    if (is_alternating || !lock->is_learned || !has_slow_pace(self, lock, node))
         return;
 
     struct work_overlap *overlap = &lock->overlap;
     for (uint8_t other = 0; other < NODES_MAX; other++) {
-        struct work_stretch *own = &lock->stretch[node], *rival = &lock->stretch[other];
+        struct work_interval *interval = &lock->interval[node], *peer = &lock->interval[other];
         if (other == node || !has_slow_pace(self, lock, other) ||
-            rival->last_us < own->last_us - own->gap_us)
+            peer->last_us < interval->last_us - interval->gap_us)
             continue;
 
-        const int64_t from_us = time_max(own->paced_us, rival->paced_us);
-        own->held_us = time_min(own->held_us, own->paced_us);
-        rival->held_us = time_min(rival->held_us, rival->paced_us);
+        const int64_t from_us = time_max(interval->paced_since_us, peer->paced_since_us);
+        interval->held_since_us = time_min(interval->held_since_us, interval->paced_since_us);
+        peer->held_since_us = time_min(peer->held_since_us, peer->paced_since_us);
         if (overlap->number == 0 || overlap->until_us < from_us)
             begin_overlap(self, lock, node, other, from_us);
 
         overlap->nodes = set_with(set_with(overlap->nodes, node), other);
         overlap->is_slow = true;
-        overlap->slow_gap_us = time_max(own->gap_us, rival->gap_us);
-        extend_overlap(self, lock, from_us, rival->last_us);
-        keep_worst(&self->worst, overlap);
+        overlap->slow_gap_us = time_max(interval->gap_us, peer->gap_us);
+        extend_overlap(self, lock, from_us, peer->last_us);
+        update_worst(&self->worst, overlap);
     }
 }
 
-static void on_piece(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
-    struct work_stretch *own = &lock->stretch[node];
+static void on_work_line(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
+    struct work_interval *current = &lock->interval[node];
     for (uint8_t other = 0; other < NODES_MAX && self->groups.has_job; other++)
-        lock->stretch[other].is_closed |= other != node;
+        lock->interval[other].is_closed |= other != node;
 
     track_pace(self, lock, node, t_us);
-    if (!goes_on(self, lock, node, t_us)) {
-        begin_stretch(self, lock, node, t_us);
+    if (!continues_interval(self, lock, node, t_us)) {
+        begin_interval(self, lock, node, t_us);
     } else {
         for (uint8_t other = 0; other < NODES_MAX; other++) {
-            const struct work_stretch *stretch = &lock->stretch[other];
-            if (other != node && stretch->last_us > own->last_us)
-                add_overlap(self, lock, node, other, time_max(own->last_us, stretch->first_us),
-                            stretch->last_us);
+            const struct work_interval *interval = &lock->interval[other];
+            if (other != node && interval->last_us > current->last_us)
+                add_overlap(self, lock, node, other, time_max(current->last_us, interval->first_us),
+                            interval->last_us);
         }
     }
 
-    own->last_us = t_us;
+    current->last_us = t_us;
     add_slow_overlaps(self, lock, node);
     end_gap(self, lock, t_us);
 }
@@ -358,70 +365,72 @@ static void on_piece(struct work *self, struct work_lock *lock, uint8_t node, in
 /* ---- beliefs ---- */
 
 /* Sums up the time until t_us, in which the same copies have believed that they may work. */
-static void pass_time(const struct work *self, struct work_lock *lock, int64_t t_us) {
-    const struct node_set working = believers(self, lock);
-    const int64_t before_us = lock->clock_us;
-    lock->clock_us = time_max(before_us, t_us);
+static void accumulate_time(const struct work *self, struct work_lock *lock, int64_t t_us) {
+    const struct node_set working = active_instances(self, lock);
+    const int64_t before_us = lock->summed_until_us;
+    lock->summed_until_us = time_max(before_us, t_us);
     if (set_is_empty(working))
         return;
 
-    lock->last_us = lock->clock_us;
-    lock->busy_us += lock->clock_us - before_us;
-    if (!set_is_empty(rivals(self, lock)))
-        extend_overlap(self, lock, lock->overlap.until_us, lock->clock_us);
+    lock->last_us = lock->summed_until_us;
+    lock->busy_us += lock->summed_until_us - before_us;
+    if (!set_is_empty(overlapping_instances(self, lock)))
+        extend_overlap(self, lock, lock->overlap.until_us, lock->summed_until_us);
 }
 
 /* A copy that did not count as working does so from now on, beside `others`. */
-static void join(const struct work *self, struct work_lock *lock, uint8_t node,
-                 struct node_set others, bool after_pause) {
-    lock->stretch[node].first_us = lock->clock_us;
-    lock->stretch[node].after_pause = after_pause;
+static void start_working(const struct work *self, struct work_lock *lock, uint8_t node,
+                          struct node_set others, bool after_pause) {
+    lock->interval[node].first_us = lock->summed_until_us;
+    lock->interval[node].after_pause = after_pause;
     if (set_is_empty(others))
-        end_gap(self, lock, lock->clock_us);
+        end_gap(self, lock, lock->summed_until_us);
 }
 
 /* Notes if the copy has just come to overlap with others.  `before` are the rivals until now. */
-static void note_rival(struct work *self, struct work_lock *lock, uint8_t node,
-                       struct node_set before) {
-    const struct node_set now = rivals(self, lock);
+static void track_overlap(struct work *self, struct work_lock *lock, uint8_t node,
+                          struct node_set before) {
+    const struct node_set now = overlapping_instances(self, lock);
     if (!set_has(now, node))
         return;
 
     if (set_is_empty(before))
-        begin_overlap(self, lock, node, set_first(set_without(now, node)), lock->clock_us);
-    lock->overlap.nodes = set_or(lock->overlap.nodes, now);
-    keep_worst(&self->worst, &lock->overlap);
+        begin_overlap(self, lock, node, set_first(set_without(now, node)), lock->summed_until_us);
+    lock->overlap.nodes = set_union(lock->overlap.nodes, now);
+    update_worst(&self->worst, &lock->overlap);
 }
 
 /* Brings a lock up to t_us, before the copies that work change. */
 static void advance(struct work *self, struct work_lock *lock, int64_t t_us) {
-    pass_time(self, lock, t_us);
-    keep_worst(&self->worst, &lock->overlap);
+    accumulate_time(self, lock, t_us);
+    update_worst(&self->worst, &lock->overlap);
 }
 
 static void on_begin(struct work *self, struct work_lock *lock, const struct event *event,
                      int64_t t_us) {
     const uint8_t node = event->node, number = (uint8_t)(lock - self->lock);
-    const struct node_set others = believers(self, lock), before = rivals(self, lock);
-    const struct work_copy *copy = &self->copy[node];
-    const bool is_paused = copy->paused_us > time_max(copy->resumed_us, copy->started_us);
+    const struct node_set others = active_instances(self, lock),
+                          before = overlapping_instances(self, lock);
+    const struct work_instance *instance = &self->instance[node];
+    const bool is_paused =
+        instance->paused_us > time_max(instance->resumed_us, instance->started_us);
 
     advance(self, lock, t_us);
     if (work_line(event)->job[0] != '\0')
         open_jobs_begin(&self->open_jobs, number, event);
-    if (!set_has(self->awake, node) && !is_paused) {
-        open_jobs_break(&self->open_jobs, number, node, event->t_us);
+    if (!set_has(self->running, node) && !is_paused) {
+        open_jobs_abort(&self->open_jobs, number, node, event->t_us);
         return;
     }
 
     if (!set_has(lock->open, node)) {
         lock->open = set_with(lock->open, node);
-        lock->stretch[node].held_us = lock->clock_us;
+        lock->interval[node].held_since_us = lock->summed_until_us;
         if (!is_paused)
-            join(self, lock, node, others, false);
+            start_working(self, lock, node, others, false);
     }
 
-    note_rival(self, lock, node, before);
+    track_overlap(self, lock, node, before);
 }
 
 /* ---- the first election ---- */
@@ -431,21 +440,21 @@ static void on_begin(struct work *self, struct work_lock *lock, const struct eve
 static void skip_first_election(struct work *self, struct work_lock *lock, int64_t t_us) {
     int workers = 0;
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        workers += self->copy[i].worked_us != TIME_PAST;
+        workers += self->instance[i].worked_us != TIME_PAST;
 
     const bool was_silent =
-        set_is_empty(believers(self, lock)) && t_us - lock->last_us > idle_us(self, lock);
-    if (self->has_relearnt || workers < 2 || !was_silent)
+        set_is_empty(active_instances(self, lock)) && t_us - lock->last_us > idle_us(self, lock);
+    if (self->has_relearned || workers < 2 || !was_silent)
         return;
 
-    self->has_relearnt = true;
+    self->has_relearned = true;
     lock->first_us = t_us;
     lock->gaps = 0;
     lock->usual_gap_us = self->every_us;
 }
 
 /* Overlaps that the first election has ended are part of the start. */
-static void forget_overlaps(struct work *self) {
+static void reset_overlaps(struct work *self) {
     self->overlap_count = 0;
     self->worst = (struct work_overlap){ .number = 0 };
     for (uint8_t i = 0; i < self->lock_count; i++) {
@@ -458,11 +467,11 @@ static void forget_overlaps(struct work *self) {
 /* ---- events ---- */
 
 /* The copy no longer takes the lock for its own. */
-static void let_go(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
+static void release_lock(struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
     advance(self, lock, t_us);
-    open_jobs_break(&self->open_jobs, (uint8_t)(lock - self->lock), node, t_us);
+    open_jobs_abort(&self->open_jobs, (uint8_t)(lock - self->lock), node, t_us);
     lock->open = set_without(lock->open, node);
-    lock->stretch[node].is_closed = true;
+    lock->interval[node].is_closed = true;
 }
 
 /* Returns the lock of a line, which may be a new one, or NULL if there are too many. */
@@ -476,13 +485,13 @@ static struct work_lock *lock_of(struct work *self, const char *name, int64_t t_
         return lock;
 
     self->lock_count++;
-    *lock = (struct work_lock){ .first_us = t_us, .last_us = t_us, .clock_us = t_us };
-    lock->is_learnt = self->ready_us != TIME_NEVER && is_rhythm_given(self);
+    *lock = (struct work_lock){ .first_us = t_us, .last_us = t_us, .summed_until_us = t_us };
+    lock->is_learned = self->ready_us != TIME_NEVER && is_cadence_configured(self);
     lock->usual_gap_us = self->every_us;
     lock->worker = NODE_NONE;
     text_copy(lock->name, sizeof lock->name, name);
     for (uint8_t i = 0; i < NODES_MAX; i++)
-        lock->stretch[i] = (struct work_stretch){ .last_us = TIME_PAST, .is_closed = true };
+        lock->interval[i] = (struct work_interval){ .last_us = TIME_PAST, .is_closed = true };
     return lock;
 }
 
@@ -490,31 +499,32 @@ static struct work_lock *lock_of(struct work *self, const char *name, int64_t t_
 static void on_end(struct work *self, const char *name, uint8_t node, int64_t t_us) {
     for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
         if (name[0] == '\0' || text_equal(lock->name, name))
-            let_go(self, lock, node, t_us);
+            release_lock(self, lock, node, t_us);
     }
 }
 
 /* A line of --ends finishes the job that it names, and without one breaks off all. */
 static void on_end_line(struct work *self, const struct event *event, int64_t t_us) {
-    const uint8_t node = event->node, number = work_find_lock(self, event->own_name);
+    const uint8_t node = event->node, number = work_find_lock(self, event->custom_name);
     const char *job = work_line(event)->job;
     struct work_lock *lock = number < self->lock_count ? &self->lock[number] : NULL;
     if (lock != NULL && set_has(lock->open, node))
         learn_period(self, lock, t_us);
 
     if (job[0] == '\0') {
-        on_end(self, event->own_name, node, t_us);
+        on_end(self, event->custom_name, node, t_us);
     } else if (lock != NULL) {
         advance(self, lock, t_us);
         open_jobs_finish(&self->open_jobs, number, node, job);
-        if (!open_jobs_occupy(&self->open_jobs, number, node))
+        if (!open_jobs_is_busy(&self->open_jobs, number, node))
             lock->open = set_without(lock->open, node);
     }
 }
 
-static void take_turn(const struct work *self, struct work_lock *lock, uint8_t node, int64_t t_us) {
-    lock->turns += lock->worker != node && lock->worker != NODE_NONE && self->fault_us == 0;
-    if (self->is_belief) {
+static void set_worker(const struct work *self, struct work_lock *lock, uint8_t node,
+                       int64_t t_us) {
+    lock->handovers += lock->worker != node && lock->worker != NODE_NONE && self->fault_us == 0;
+    if (self->uses_begin_end) {
         learn_period(self, lock, t_us);
         lock->begins++;
         lock->begun_us = t_us;
@@ -524,86 +534,86 @@ static void take_turn(const struct work *self, struct work_lock *lock, uint8_t n
 }
 
 static void on_line(struct work *self, const struct event *event) {
-    const struct system_event *own = system_event(event);
-    struct work_copy *copy = &self->copy[event->node];
-    const int64_t t_us = time_min(own->printed_us, event->t_us);
-    if (own->work_kind == WORK_ENDS) {
-        copy->told_us = t_us;
+    const struct system_event *payload = system_event(event);
+    struct work_instance *instance = &self->instance[event->node];
+    const int64_t t_us = time_min(payload->printed_us, event->t_us);
+    if (payload->work_kind == WORK_ENDS) {
+        instance->ended_us = t_us;
         on_end_line(self, event, t_us);
         return;
     }
 
-    struct work_lock *lock = lock_of(self, event->own_name, t_us);
-    copy->worked_us = t_us;
+    struct work_lock *lock = lock_of(self, event->custom_name, t_us);
+    instance->worked_us = t_us;
     if (lock == NULL)
         return;
 
     if (self->is_election && self->ready_us == TIME_NEVER)
         skip_first_election(self, lock, t_us);
 
-    take_turn(self, lock, event->node, t_us);
-    if (self->is_belief)
+    set_worker(self, lock, event->node, t_us);
+    if (self->uses_begin_end)
         on_begin(self, lock, event, t_us);
     else
-        on_piece(self, lock, event->node, time_max(t_us, lock->last_us));
+        on_work_line(self, lock, event->node, time_max(t_us, lock->last_us));
 }
 
 /* The store owes the copy no answer from t_us on. */
-static void end_wait(struct work_copy *copy, int64_t t_us) {
-    if (copy->unanswered_us != TIME_NEVER &&
-        t_us - copy->unanswered_us > copy->longest_unanswered.length_us)
-        copy->longest_unanswered =
-            (struct work_gap){ copy->unanswered_us, t_us - copy->unanswered_us };
-    copy->unanswered_us = TIME_NEVER;
+static void end_wait(struct work_instance *instance, int64_t t_us) {
+    if (instance->store_wait_since_us != TIME_NEVER &&
+        t_us - instance->store_wait_since_us > instance->longest_store_wait.length_us)
+        instance->longest_store_wait = (struct work_gap){ instance->store_wait_since_us,
+                                                          t_us - instance->store_wait_since_us };
+    instance->store_wait_since_us = TIME_NEVER;
 }
 
 static void on_pause(struct work *self, uint8_t node, int64_t t_us) {
     for (uint8_t i = 0; i < self->lock_count; i++)
         advance(self, &self->lock[i], t_us);
-    self->copy[node].paused_us = t_us;
-    self->awake = set_without(self->awake, node);
+    self->instance[node].paused_us = t_us;
+    self->running = set_without(self->running, node);
 }
 
 static void on_resume(struct work *self, uint8_t node, int64_t t_us) {
     struct node_set before[WORK_LOCKS_MAX] = { SET_EMPTY };
-    self->copy[node].resumed_us = t_us;
+    self->instance[node].resumed_us = t_us;
     for (struct work_lock *lock = self->lock; lock < self->lock + self->lock_count; lock++) {
         advance(self, lock, t_us);
-        before[lock - self->lock] = rivals(self, lock);
-        if (set_has(set_minus(lock->open, self->awake), node))
-            join(self, lock, node, believers(self, lock), true);
+        before[lock - self->lock] = overlapping_instances(self, lock);
+        if (set_has(set_minus(lock->open, self->running), node))
+            start_working(self, lock, node, active_instances(self, lock), true);
     }
 
-    self->awake = set_with(self->awake, node);
+    self->running = set_with(self->running, node);
     for (uint8_t i = 0; i < self->lock_count; i++)
-        note_rival(self, &self->lock[i], node, before[i]);
+        track_overlap(self, &self->lock[i], node, before[i]);
 }
 
 static void on_stop(struct work *self, uint8_t node, int64_t t_us) {
     /* Its last lines may still be on their way, and belong to the stretch that they end. */
-    if (self->is_belief)
+    if (self->uses_begin_end)
         on_end(self, "", node, t_us);
-    end_wait(&self->copy[node], t_us);
-    self->copy[node].paused_us = TIME_PAST;
-    self->awake = set_without(self->awake, node);
+    end_wait(&self->instance[node], t_us);
+    self->instance[node].paused_us = TIME_PAST;
+    self->running = set_without(self->running, node);
 }
 
-static void on_own_event(struct work *self, const struct event *event) {
-    const struct system_event *own = system_event(event);
-    struct work_copy *copy = &self->copy[event->node];
+static void on_system_event(struct work *self, const struct event *event) {
+    const struct system_event *payload = system_event(event);
+    struct work_instance *instance = &self->instance[event->node];
     switch (system_event_kind(event)) {
     case SYSTEM_EVENT_WORK:
         on_line(self, event);
         break;
     case SYSTEM_EVENT_EXIT:
-        copy->exits++;
-        copy->started_us = time_min(own->printed_us, event->t_us);
-        on_end(self, "", event->node, time_min(own->printed_us, event->t_us));
+        instance->exits++;
+        instance->started_us = time_min(payload->printed_us, event->t_us);
+        on_end(self, "", event->node, time_min(payload->printed_us, event->t_us));
         break;
-    case SYSTEM_EVENT_UNANSWERED:
-        end_wait(copy, event->t_us);
-        if (!event->ended)
-            copy->unanswered_us = time_min(event->span_from_us, event->t_us);
+    case SYSTEM_EVENT_STORE_WAIT:
+        end_wait(instance, event->t_us);
+        if (!event->has_exited)
+            instance->store_wait_since_us = time_min(event->span_from_us, event->t_us);
         break;
     default:
         break;
@@ -617,22 +627,22 @@ void work_event(struct work *self, const struct event *event) {
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
         for (uint8_t i = 0; i < self->lock_count; i++)
-            self->lock[i].is_learnt = true;
+            self->lock[i].is_learned = true;
         if (self->is_election && set_is_empty(work_split_at(self, event->t_us - WORK_LAG_US)))
-            forget_overlaps(self);
+            reset_overlaps(self);
     }
 
     if (event->node >= NODES_MAX)
         return;
 
-    struct work_copy *copy = &self->copy[event->node];
+    struct work_instance *instance = &self->instance[event->node];
     switch (event->kind) {
-    case EVENT_OWN:
-        on_own_event(self, event);
+    case EVENT_CUSTOM:
+        on_system_event(self, event);
         break;
     case EVENT_START:
-        copy->started_us = event->t_us;
-        self->awake = set_with(self->awake, event->node);
+        instance->started_us = event->t_us;
+        self->running = set_with(self->running, event->node);
         break;
     case EVENT_STOP:
         on_stop(self, event->node, event->t_us);
@@ -653,19 +663,19 @@ void work_event(struct work *self, const struct event *event) {
 struct node_set work_workers(const struct work *self, uint8_t number, int64_t now_us) {
     const struct work_lock *lock = &self->lock[number];
     struct node_set workers = SET_EMPTY;
-    if (self->is_belief)
-        return believers(self, lock);
+    if (self->uses_begin_end)
+        return active_instances(self, lock);
 
     for (uint8_t i = 0; i < NODES_MAX; i++) {
-        const struct work_stretch *stretch = &lock->stretch[i];
+        const struct work_interval *interval = &lock->interval[i];
         const bool is_slow = lock->overlap.is_slow && lock->overlap.old_holder == i &&
-                             !stretch->is_closed &&
+                             !interval->is_closed &&
                              now_us - lock->overlap.until_us <= 2 * lock->overlap.slow_gap_us;
-        if (is_slow || goes_on(self, lock, i, now_us))
+        if (is_slow || continues_interval(self, lock, i, now_us))
             workers = set_with(workers, i);
     }
 
-    return set_and(workers, self->awake);
+    return set_intersect(workers, self->running);
 }
 
 struct node_set work_leaders(const struct work *self, int64_t now_us) {
@@ -679,16 +689,16 @@ struct node_set work_leaders(const struct work *self, int64_t now_us) {
     if (!set_is_empty(workers))
         return set_of(set_has(workers, lock->worker) ? lock->worker : set_first(workers));
 
-    const struct work_copy *last = &self->copy[lock->worker];
-    const bool rests =
+    const struct work_instance *last = &self->instance[lock->worker];
+    const bool is_between_jobs =
         last->worked_us > last->started_us && now_us - lock->last_us <= idle_us(self, lock);
-    return rests ? set_and(set_of(lock->worker), self->awake) : SET_EMPTY;
+    return is_between_jobs ? set_intersect(set_of(lock->worker), self->running) : SET_EMPTY;
 }
 
 struct node_set work_all_workers(const struct work *self, int64_t now_us) {
     struct node_set workers = SET_EMPTY;
     for (uint8_t i = 0; i < self->lock_count; i++)
-        workers = set_or(workers, work_workers(self, i, now_us));
+        workers = set_union(workers, work_workers(self, i, now_us));
     return workers;
 }
 
@@ -696,7 +706,7 @@ int64_t work_since_us(const struct work *self, uint8_t node, int64_t now_us) {
     int64_t since_us = now_us;
     for (uint8_t lock = 0; lock < self->lock_count; lock++) {
         if (set_has(work_workers(self, lock, now_us - WORK_LAG_US), node))
-            since_us = time_min(since_us, self->lock[lock].stretch[node].first_us);
+            since_us = time_min(since_us, self->lock[lock].interval[node].first_us);
     }
 
     return since_us;
@@ -705,22 +715,22 @@ int64_t work_since_us(const struct work *self, uint8_t node, int64_t now_us) {
 uint8_t work_last_worker(const struct work *self) {
     uint8_t last = 0;
     for (uint8_t i = 1; i < NODES_MAX; i++) {
-        if (self->copy[i].worked_us > self->copy[last].worked_us)
+        if (self->instance[i].worked_us > self->instance[last].worked_us)
             last = i;
     }
 
-    return self->copy[last].worked_us != TIME_PAST ? last : NODE_NONE;
+    return self->instance[last].worked_us != TIME_PAST ? last : NODE_NONE;
 }
 
 struct node_set work_split_at(const struct work *self, int64_t now_us) {
     for (uint8_t i = 0; i < self->lock_count; i++) {
         const struct work_overlap *overlap = &self->lock[i].overlap;
         const struct node_set workers =
-            self->is_belief ? rivals(self, &self->lock[i])
-                            : set_and(work_workers(self, i, now_us), overlap->nodes);
+            self->uses_begin_end ? overlapping_instances(self, &self->lock[i])
+                                 : set_intersect(work_workers(self, i, now_us), overlap->nodes);
         const int64_t within_us = time_max(work_idle_us(self, i), 2 * overlap->slow_gap_us);
         if (leaders_are_several(workers) &&
-            (self->is_belief || now_us - overlap->until_us <= within_us))
+            (self->uses_begin_end || now_us - overlap->until_us <= within_us))
             return workers;
     }
 
@@ -729,19 +739,19 @@ struct node_set work_split_at(const struct work *self, int64_t now_us) {
 
 struct work_overlap work_overlap_at(const struct work *self, uint8_t number, int64_t now_us) {
     struct work_lock lock = self->lock[number];
-    pass_time(self, &lock, now_us);
+    accumulate_time(self, &lock, now_us);
     return lock.overlap;
 }
 
 struct overlap_sum work_sum_at(const struct work *self, uint8_t number, int64_t now_us) {
     struct work_lock lock = self->lock[number];
-    pass_time(self, &lock, now_us);
+    accumulate_time(self, &lock, now_us);
     return lock.sum;
 }
 
 bool work_has_breaks(const struct work *self, uint8_t lock) {
     return work_is_scheduled(self) ||
-           (self->is_belief && lock < self->lock_count && self->lock[lock].gaps > 0);
+           (self->uses_begin_end && lock < self->lock_count && self->lock[lock].gaps > 0);
 }
 
 bool work_needs_fencing(const struct work *self, const struct work_overlap *overlap) {
@@ -750,52 +760,54 @@ bool work_needs_fencing(const struct work *self, const struct work_overlap *over
 }
 
 /* Adds a lock that has been summed up to the cost of all. */
-static void add_cost(struct work_cost *cost, const struct work_lock *lock, bool is_down) {
-    cost->downtime_us = time_max(cost->downtime_us, lock->downtime_us);
-    cost->split_us = time_max(cost->split_us, lock->split_us);
-    cost->worked_us = time_min(cost->worked_us, lock->last_us);
-    keep_worst(&cost->worst, &lock->overlap);
-    if (lock->overlap.number > cost->latest.number)
-        cost->latest = lock->overlap;
-    if (lock->longest.length_us > cost->longest.length_us)
-        cost->longest = lock->longest;
+static void add_metrics(struct work_metrics *metrics, const struct work_lock *lock, bool is_down) {
+    metrics->downtime_us = time_max(metrics->downtime_us, lock->downtime_us);
+    metrics->split_us = time_max(metrics->split_us, lock->split_us);
+    metrics->worked_us = time_min(metrics->worked_us, lock->last_us);
+    update_worst(&metrics->worst, &lock->overlap);
+    if (lock->overlap.number > metrics->latest.number)
+        metrics->latest = lock->overlap;
+    if (lock->longest.length_us > metrics->longest.length_us)
+        metrics->longest = lock->longest;
 
     /* Of outages that go on the oldest counts, and otherwise the one that has ended last. */
-    const struct work_gap *own = &lock->last, *other = &cost->last;
-    if (is_down
-            ? !cost->is_down || own->from_us < other->from_us
-            : !cost->is_down && own->from_us + own->length_us > other->from_us + other->length_us)
-        cost->last = *own;
-    cost->is_down |= is_down;
+    const struct work_gap *gap = &lock->last, *other = &metrics->last;
+    if (is_down ? !metrics->is_down || gap->from_us < other->from_us
+                : !metrics->is_down &&
+                      gap->from_us + gap->length_us > other->from_us + other->length_us)
+        metrics->last = *gap;
+    metrics->is_down |= is_down;
 }
 
 /* Sums a lock up to now_us, and adds it to the cost. */
 static void add_lock_until(const struct work *self, uint8_t number, int64_t now_us,
-                           struct work_cost *cost) {
+                           struct work_metrics *metrics) {
     struct work_lock lock = self->lock[number];
-    pass_time(self, &lock, now_us);
+    accumulate_time(self, &lock, now_us);
 
     /* A line that ends the gap in time may not have become an event yet. */
     const bool is_down = gap_until(self, &lock, now_us - WORK_LAG_US).length_us > 0;
     if (is_down)
         count_gap(&lock, gap_until(self, &lock, now_us));
-    else if (lock.is_learnt && set_is_empty(believers(self, &lock)))
-        cost->down_at_us =
-            time_min(cost->down_at_us, lock.last_us + idle_us(self, &lock) + WORK_LAG_US + 1);
-    add_cost(cost, &lock, is_down);
+    else if (lock.is_learned && set_is_empty(active_instances(self, &lock)))
+        metrics->down_at_us =
+            time_min(metrics->down_at_us, lock.last_us + idle_us(self, &lock) + WORK_LAG_US + 1);
+    add_metrics(metrics, &lock, is_down);
 }
 
-struct work_cost work_cost(const struct work *self, int64_t now_us) {
-    struct work_cost cost = { .worst = self->worst, .worked_us = now_us, .down_at_us = TIME_NEVER };
+struct work_metrics work_metrics(const struct work *self, int64_t now_us) {
+    struct work_metrics metrics = { .worst = self->worst,
+                                    .worked_us = now_us,
+                                    .down_at_us = TIME_NEVER };
     for (uint8_t i = 0; i < self->lock_count; i++)
-        add_lock_until(self, i, now_us, &cost);
-    return cost;
+        add_lock_until(self, i, now_us, &metrics);
+    return metrics;
 }
 
-struct work_cost work_cost_of_lock(const struct work *self, uint8_t lock, int64_t now_us) {
-    struct work_cost cost = { .worked_us = now_us, .down_at_us = TIME_NEVER };
-    add_lock_until(self, lock, now_us, &cost);
-    return cost;
+struct work_metrics work_metrics_of_lock(const struct work *self, uint8_t lock, int64_t now_us) {
+    struct work_metrics metrics = { .worked_us = now_us, .down_at_us = TIME_NEVER };
+    add_lock_until(self, lock, now_us, &metrics);
+    return metrics;
 }
 
 /* ---- words ---- */
@@ -806,8 +818,9 @@ void work_add_lock(const char *name, struct text *out) {
 }
 
 /* Names first the node that the links show to be wrong, if they show one. */
-static void describe_rivals(const struct work_overlap *self, const char *length, struct text *out) {
-    const char *old = node_name(self->old_holder), *rival = node_name(self->new_holder);
+static void describe_election_overlap(const struct work_overlap *self, const char *length,
+                                      struct text *out) {
+    const char *old = node_name(self->old_holder), *new_holder = node_name(self->new_holder);
     const char *time = self->length_us > 0 ? length : "a moment";
 
     if (self->kind == OVERLAP_FROM_START)
@@ -817,29 +830,29 @@ static void describe_rivals(const struct work_overlap *self, const char *length,
         text_addf(out, "two or more of %s worked at once for %s", short_names(self->nodes).data,
                   time);
     else if (self->after_pause)
-        text_addf(out, "%s resumed and went on working beside %s for %s", old, rival, time);
+        text_addf(out, "%s resumed and went on working beside %s for %s", old, new_holder, time);
     else if (self->kind == OVERLAP_NEW_IN_MINORITY)
-        text_addf(out, "%s began to work without a majority, and did so beside %s for %s", rival,
-                  old, time);
+        text_addf(out, "%s began to work without a majority, and did so beside %s for %s",
+                  new_holder, old, time);
     else if (self->kind == OVERLAP_OLD_IN_MINORITY)
         text_addf(out, "%s went on working without a majority, and did so beside %s for %s", old,
-                  rival, time);
+                  new_holder, time);
     else if (self->kind == OVERLAP_TWO_MAJORITIES)
         text_addf(out,
                   "%s and %s each reached a majority but not each other, and both worked for %s",
-                  old, rival, time);
+                  old, new_holder, time);
     else
-        text_addf(out, "%s began to work beside %s, and both worked for %s", rival, old, time);
+        text_addf(out, "%s began to work beside %s, and both worked for %s", new_holder, old, time);
 }
 
-void work_overlap_describe(const struct work_overlap *self, const char *lock, bool is_belief,
+void work_overlap_describe(const struct work_overlap *self, const char *lock, bool uses_begin_end,
                            struct text *out) {
     const char *old_holder = node_name(self->old_holder);
     const struct short_text length =
         self->length_us < US_PER_S ? short_time(self->length_us) : short_seconds(self->length_us);
 
     if (self->kind != OVERLAP_OF_LOCK) {
-        describe_rivals(self, length.data, out);
+        describe_election_overlap(self, length.data, out);
         work_add_lock(lock, out);
         return;
     }
@@ -847,17 +860,17 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
     /* It is not known which of three has worked for how long. */
     if (set_count(self->nodes) > 2) {
         text_addf(out, "two or more of %s %s for %s", short_names(self->nodes).data,
-                  is_belief ? "believed at once that they held the lock" : "worked at once",
+                  uses_begin_end ? "believed at once that they held the lock" : "worked at once",
                   length.data);
         work_add_lock(lock, out);
         return;
     }
 
-    if (work_overlap_is_late_batch(self) && !is_belief)
+    if (work_overlap_is_late_batch(self) && !uses_begin_end)
         text_addf(out, "%s finished the batch that was under way when it was paused,", old_holder);
-    else if (self->length_us == 0 && !is_belief)
+    else if (self->length_us == 0 && !uses_begin_end)
         text_addf(out, "%s did one more batch", old_holder);
-    else if (is_belief)
+    else if (uses_begin_end)
         text_addf(out, "%s %sstill believed for %s that it held the lock,", old_holder,
                   self->after_pause ? "resumed and " : "", length.data);
     else if (self->after_pause)
@@ -871,16 +884,16 @@ void work_overlap_describe(const struct work_overlap *self, const char *lock, bo
 
 void work_describe_overlap(const struct work *self, const struct work_overlap *overlap,
                            struct text *out) {
-    work_overlap_describe(overlap, self->lock[overlap->lock].name, self->is_belief, out);
+    work_overlap_describe(overlap, self->lock[overlap->lock].name, self->uses_begin_end, out);
 }
 
-void work_describe_measure(const struct work *self, struct text *out) {
-    int64_t most_us = self->given_idle_us;
+void work_describe_method(const struct work *self, struct text *out) {
+    int64_t max_us = self->configured_idle_us;
     for (uint8_t i = 0; i < self->lock_count; i++)
-        most_us = time_max(most_us, work_idle_us(self, i));
+        max_us = time_max(max_us, work_idle_us(self, i));
 
     const char *worker = self->is_election ? "node" : "copy";
-    if (self->is_belief)
+    if (self->uses_begin_end)
         text_addf(out,
                   "Belief was checked, not work: a %s counts as working from --begins to "
                   "--ends, even while it is blocked.",
@@ -888,7 +901,7 @@ void work_describe_measure(const struct work *self, struct text *out) {
     else
         text_addf(out,
                   "Work was checked: a %s works while its lines are at most %s apart (--set idle).",
-                  worker, short_seconds(most_us).data);
+                  worker, short_seconds(max_us).data);
 
     for (uint8_t i = 0; i < self->lock_count && self->lock_count > 1; i++) {
         text_add(out, i == 0 ? " The numbers are the worst of the locks " : "");
@@ -902,23 +915,23 @@ void work_describe_event(const struct event *event, struct text *out) {
         [WORK_PIECE] = "works", [WORK_BEGINS] = "begins to work", [WORK_ENDS] = "ends its work"
     };
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     const char *node = node_name(event->node);
 
     if (kind == SYSTEM_EVENT_WORK) {
-        text_addf(out, "%s %s", node, verbs[own->work_kind]);
-        work_add_lock(event->own_name, out);
+        text_addf(out, "%s %s", node, verbs[payload->work_kind]);
+        work_add_lock(event->custom_name, out);
     } else if (kind == SYSTEM_EVENT_EXIT) {
         text_addf(out, "the service on %s has exited with status %u, and is started again", node,
-                  (unsigned)own->exit_status);
-    } else if (event->ended) {
+                  (unsigned)payload->exit_status);
+    } else if (event->has_exited) {
         text_addf(out, "%s no longer waits for an answer from the store, after %s", node,
                   short_seconds(event->t_us - event->span_from_us).data);
     } else {
         text_addf(out, "%s waits for an answer from the store", node);
     }
 
-    if (kind != SYSTEM_EVENT_UNANSWERED && event->own_text[0] != '\0')
+    if (kind != SYSTEM_EVENT_STORE_WAIT && event->custom_text[0] != '\0')
         text_addf(out, "%s %s", kind == SYSTEM_EVENT_EXIT ? "; its last words:" : ":",
-                  event->own_text);
+                  event->custom_text);
 }

@@ -15,8 +15,8 @@
 
 /* Copies of a service may take turns.  That is no failover, and nobody is missed between two jobs.
  */
-static void leave_out_turns(struct summary *self, const struct availability *availability,
-                            bool is_scheduled) {
+static void ignore_handovers(struct summary *self, const struct availability *availability,
+                             bool is_scheduled) {
     const struct failovers *failovers = &availability->failovers;
     if (failovers->count > 0 && !failovers->longest.is_by_fault &&
         (is_scheduled || availability->downtime_us == 0)) {
@@ -25,8 +25,8 @@ static void leave_out_turns(struct summary *self, const struct availability *ava
     }
 
     const bool is_between_jobs = self->leadership == LEADERSHIP_VACANT &&
-                                 !set_is_empty(availability->able) &&
-                                 failovers->struck_us == TIME_PAST;
+                                 !set_is_empty(availability->serving) &&
+                                 failovers->fault_start_us == TIME_PAST;
     if (is_between_jobs)
         self->failover_due_us = 0;
     if (is_between_jobs || self->leadership == LEADERSHIP_MOVED)
@@ -57,12 +57,12 @@ static void measure(struct summary *self, const struct state *state, int64_t now
         return;
 
     const struct availability now = state_availability(state, now_us);
-    summary_take_availability(self, &now);
-    leave_out_turns(self, &now, work_is_scheduled(&system_state(state)->work));
+    summary_set_availability(self, &now);
+    ignore_handovers(self, &now, work_is_scheduled(&system_state(state)->work));
 
     /* Roles that follow from the work claim nothing: they only lag behind it. */
     if (system_state(state)->has_roles_by_work)
-        self->claimed_us = 0;
+        self->claim_overlap_us = 0;
 }
 
 static struct node_set split_brain_at(const struct state *state, int64_t now_us) {
@@ -71,31 +71,32 @@ static struct node_set split_brain_at(const struct state *state, int64_t now_us)
 
 /* A service's intervals are known in hindsight.  Of an outage that goes on, `is_end` takes what
  * there is.  downtime_us and split_brain_us are the times up to which all has been added. */
-static void follow(struct summary_intervals *self, const struct state *state, int64_t now_us,
-                   bool is_end) {
+static void update_intervals(struct summary_intervals *self, const struct state *state,
+                             int64_t now_us, bool is_end) {
     const struct work *work = &system_state(state)->work;
     const struct availability now = state_availability(state, now_us);
-    const struct outage *down = &now.last_down;
-    if (is_end || !set_is_empty(now.able)) {
+    const struct outage *down = &now.last_outage;
+    if (is_end || !set_is_empty(now.serving)) {
         summary_intervals_add(self, SUMMARY_DOWNTIME, time_max(down->from_us, self->downtime_us),
                               down->from_us + down->length_us);
         self->downtime_us = time_max(self->downtime_us, down->from_us + down->length_us);
     }
 
     /* A line that matches --ends was printed before its event, and takes some of this back. */
-    if (!is_end && work->is_belief && !set_is_empty(work_split_at(work, now.last_harm_until_us)))
+    if (!is_end && work->uses_begin_end &&
+        !set_is_empty(work_split_at(work, now.last_split_brain_until_us)))
         return;
 
     summary_intervals_add(self, SUMMARY_SPLIT_BRAIN,
-                          time_max(now.last_harm_from_us, self->split_brain_us),
-                          now.last_harm_until_us);
-    self->split_brain_us = time_max(self->split_brain_us, now.last_harm_until_us);
+                          time_max(now.last_split_brain_from_us, self->split_brain_us),
+                          now.last_split_brain_until_us);
+    self->split_brain_us = time_max(self->split_brain_us, now.last_split_brain_until_us);
 }
 
 static const struct summary_source by_work = {
     .measure = measure,
     .split_brain_at = split_brain_at,
-    .follow = follow,
+    .collect_intervals = update_intervals,
     .measure_store = client_summary_of_store,
 };
 

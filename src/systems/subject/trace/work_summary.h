@@ -11,8 +11,8 @@ struct job_examples {
     struct job_repeat repeat; /* the first */
     struct job_skip skip;     /* the first that has failed, or else one that is excused */
 };
-OWN_FITS(struct job_examples, struct summary);
-#define summary_job_examples(summary) OWN_DATA(struct job_examples, summary)
+PRIVATE_DATA_FITS(struct job_examples, struct summary);
+#define summary_job_examples(summary) PRIVATE_DATA(struct job_examples, summary)
 
 /* Returns the source that measures by work, which every service has. */
 const struct summary_source *work_summary_source(const struct state *state);

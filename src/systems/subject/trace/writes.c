@@ -33,63 +33,65 @@
 enum { ALL_CLIENTS = CLIENTS_MAX }; /* in the place of a client: the spans of the nodes */
 
 /* Returns the client whose pauses are those of the run, or ALL_CLIENTS. */
-static uint8_t headline_client(const struct writes *self) {
-    return self->has_outside ? CLIENT_OUTSIDE : ALL_CLIENTS;
+static uint8_t reference_client(const struct writes *self) {
+    return self->has_external_client ? CLIENT_EXTERNAL : ALL_CLIENTS;
 }
 
 /* Adds the time since the last durable write to the cost if it is long enough to be a pause, and
  * remembers it if it is the longest.  `listener` may be NULL, here and below. */
-static void count_pause(struct write_cost *cost, const struct stretch_listener *listener) {
-    const int64_t pause_us = cost->until_us - cost->kept_us;
-    if (pause_us <= WRITES_GAP_US)
+static void count_gap(struct write_metrics *metrics, const struct interval_listener *listener) {
+    const int64_t gap_us = metrics->until_us - metrics->last_durable_us;
+    if (gap_us <= WRITES_GAP_US)
         return;
 
-    cost->paused_us += pause_us;
+    metrics->downtime_us += gap_us;
     if (listener != NULL)
-        listener->tell(listener->context, true, cost->kept_us, cost->until_us);
-    if (pause_us <= cost->pause_us)
+        listener->on_interval(listener->context, true, metrics->last_durable_us, metrics->until_us);
+    if (gap_us <= metrics->longest_gap_us)
         return;
 
-    cost->pause_us = pause_us;
-    cost->pause_from_us = cost->kept_us;
+    metrics->longest_gap_us = gap_us;
+    metrics->longest_gap_from_us = metrics->last_durable_us;
 }
 
 /* Returns the rivalry that covers t_us, or one without nodes, and lowers *next_us to the next time
  * at which that changes. */
-static const struct write_rivalry *rivalry_at(const struct writes *self, int64_t t_us,
-                                              int64_t *next_us) {
-    static const struct write_rivalry none = { .from_us = 0 };
-    for (int i = 0; i < self->rivalry_count; i++) {
-        const struct write_rivalry *rivalry = &self->rivalry[i];
-        if (rivalry->until_us <= t_us)
+static const struct write_conflict *conflict_at(const struct writes *self, int64_t t_us,
+                                                int64_t *next_us) {
+    static const struct write_conflict none = { .from_us = 0 };
+    for (int i = 0; i < self->conflict_count; i++) {
+        const struct write_conflict *conflict = &self->conflict[i];
+        if (conflict->until_us <= t_us)
             continue;
 
-        const bool begun = rivalry->from_us <= t_us;
-        *next_us = time_min(*next_us, begun ? rivalry->until_us : rivalry->from_us);
-        return begun ? rivalry : &none;
+        const bool begun = conflict->from_us <= t_us;
+        *next_us = time_min(*next_us, begun ? conflict->until_us : conflict->from_us);
+        return begun ? conflict : &none;
     }
 
     return &none;
 }
 
 /* Is it a split brain that these leaders acknowledge writes during this rivalry? */
-static bool is_split(const struct writes *self, const struct write_rivalry *rivalry,
+static bool is_split(const struct writes *self, const struct write_conflict *conflict,
                      struct node_set leaders) {
     if (!self->has_many_leaders)
         return leaders_are_several(leaders);
-    return leaders_are_several(leaders_of_sides(&rivalry->sides, set_and(leaders, rivalry->nodes)));
+    return leaders_are_several(
+        leaders_of_sides(&conflict->sides, set_intersect(leaders, conflict->nodes)));
 }
 
 /* Returns the nodes that write as leaders at t_us, and lowers *next_us to the start of the next
  * bridged pause. */
-static struct node_set leaders_at(const struct writes *self, const struct write_rivalry *rivalry,
+static struct node_set leaders_at(const struct writes *self, const struct write_conflict *conflict,
                                   int64_t t_us, int64_t *next_us) {
     struct node_set leaders = SET_EMPTY;
     for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
         const int64_t from_us = span->from_us - span->bridged_us;
         if (from_us > t_us)
             *next_us = time_min(*next_us, from_us);
-        else if (t_us <= span->until_us && (span->by_leader || set_has(rivalry->nodes, span->node)))
+        else if (t_us <= span->until_us &&
+                 (span->by_leader || set_has(conflict->nodes, span->node)))
             leaders = set_with(leaders, span->node);
     }
 
@@ -100,50 +102,50 @@ static struct node_set leaders_at(const struct writes *self, const struct write_
  * nodes write between two edges.  A pause is counted once it is over, and so is time in which
  * two leaders acknowledged writes.  The listener hears of the run's pauses only. */
 static void count_until(const struct writes *self, uint8_t client, int64_t until_us,
-                        struct write_cost *cost, const struct stretch_listener *listener) {
+                        struct write_metrics *metrics, const struct interval_listener *listener) {
     const bool of_all = client == ALL_CLIENTS;
     const struct write_span *spans = of_all ? self->span : self->client_span;
     const int span_count = of_all ? self->span_count : self->client_span_count;
 
-    while (cost->until_us < until_us) {
-        struct node_set writers = SET_EMPTY, losers = SET_EMPTY;
+    while (metrics->until_us < until_us) {
+        struct node_set writers = SET_EMPTY, lost_writers = SET_EMPTY;
         int64_t next_us = until_us;
-        const struct write_rivalry *rivalry = rivalry_at(self, cost->until_us, &next_us);
+        const struct write_conflict *conflict = conflict_at(self, metrics->until_us, &next_us);
         const struct node_set leaders =
-            of_all ? leaders_at(self, rivalry, cost->until_us, &next_us) : SET_EMPTY;
+            of_all ? leaders_at(self, conflict, metrics->until_us, &next_us) : SET_EMPTY;
 
         /* Find the spans that cover cost->until_us, and the next edge after it. */
         for (int i = 0; i < span_count; i++) {
             const struct write_span *span = &spans[i];
-            const bool begun = span->from_us <= cost->until_us;
+            const bool begun = span->from_us <= metrics->until_us;
             const int64_t edge_us = begun ? span->until_us + 1 : span->from_us;
-            if (edge_us <= cost->until_us || (!of_all && span->node != client))
+            if (edge_us <= metrics->until_us || (!of_all && span->node != client))
                 continue;
             if (edge_us < next_us)
                 next_us = edge_us;
             if (!begun)
                 continue;
-            if (span->lost)
-                losers = set_with(losers, span->node);
+            if (span->is_lost)
+                lost_writers = set_with(lost_writers, span->node);
             else
                 writers = set_with(writers, span->node);
         }
 
-        if (is_split(self, rivalry, leaders)) {
-            cost->two_us += next_us - cost->until_us;
-            cost->two_nodes = set_or(cost->two_nodes, leaders);
+        if (is_split(self, conflict, leaders)) {
+            metrics->split_brain_us += next_us - metrics->until_us;
+            metrics->split_nodes = set_union(metrics->split_nodes, leaders);
             if (listener != NULL)
-                listener->tell(listener->context, false, cost->until_us, next_us);
+                listener->on_interval(listener->context, false, metrics->until_us, next_us);
         }
 
         /* If some node's writes are not lost, this stretch is durable up to its last
          * microsecond, and ends any pause before it. */
-        if (!set_is_empty(set_minus(writers, losers))) {
-            count_pause(cost, client == headline_client(self) ? listener : NULL);
-            cost->kept_us = next_us - 1;
+        if (!set_is_empty(set_minus(writers, lost_writers))) {
+            count_gap(metrics, client == reference_client(self) ? listener : NULL);
+            metrics->last_durable_us = next_us - 1;
         }
 
-        cost->until_us = next_us;
+        metrics->until_us = next_us;
     }
 }
 
@@ -160,89 +162,93 @@ static int64_t stopped_us(const struct writes *self, uint8_t client, int64_t now
 }
 
 int64_t writes_stopped_us(const struct writes *self, int64_t now_us) {
-    return stopped_us(self, headline_client(self), now_us);
+    return stopped_us(self, reference_client(self), now_us);
 }
 
 /* Returns the pauses, and the time with two leaders, between from_us and until_us.  If from_us
  * reaches back into the spans that are no longer kept, the sums cover the whole run; but a
  * longest pause that ended before from_us is left out. */
-static struct write_cost count_cost_of(const struct writes *self, uint8_t client, int64_t from_us,
-                                       int64_t until_us, const struct stretch_listener *listener) {
-    struct write_cost cost = { .until_us = from_us, .kept_us = from_us };
+static struct write_metrics compute_client_metrics(const struct writes *self, uint8_t client,
+                                                   int64_t from_us, int64_t until_us,
+                                                   const struct interval_listener *listener) {
+    struct write_metrics metrics = { .until_us = from_us, .last_durable_us = from_us };
     if (!writes_ready(self) || self->acknowledged == 0)
-        return cost;
+        return metrics;
     if (from_us <= self->past.until_us)
-        cost = client == ALL_CLIENTS ? self->past : self->client[client].past;
+        metrics = client == ALL_CLIENTS ? self->past : self->client[client].past;
     /* Forget a longest pause that was over by from_us. */
-    if (cost.pause_from_us + cost.pause_us <= from_us)
-        cost.pause_us = 0;
+    if (metrics.longest_gap_from_us + metrics.longest_gap_us <= from_us)
+        metrics.longest_gap_us = 0;
 
     until_us = writes_measured_us(self, until_us);
     if (until_us > last_write_us(self, client) && stopped_us(self, client, until_us) == 0)
         until_us = last_write_us(self, client) + 1; /* later writes may not be reported yet */
-    count_until(self, client, until_us, &cost, listener);
-    count_pause(&cost, client == headline_client(self) ? listener : NULL);
-    return cost;
+    count_until(self, client, until_us, &metrics, listener);
+    count_gap(&metrics, client == reference_client(self) ? listener : NULL);
+    return metrics;
 }
 
 /* Returns the cost of the run.  Two leaders show in the writes of all clients, whichever of them
  * the pauses are counted for. */
-static struct write_cost count_cost(const struct writes *self, int64_t from_us, int64_t until_us,
-                                    const struct stretch_listener *listener) {
-    const struct write_cost all = count_cost_of(self, ALL_CLIENTS, from_us, until_us, listener);
-    if (headline_client(self) == ALL_CLIENTS)
+static struct write_metrics compute_metrics(const struct writes *self, int64_t from_us,
+                                            int64_t until_us,
+                                            const struct interval_listener *listener) {
+    const struct write_metrics all =
+        compute_client_metrics(self, ALL_CLIENTS, from_us, until_us, listener);
+    if (reference_client(self) == ALL_CLIENTS)
         return all;
 
-    struct write_cost cost = count_cost_of(self, CLIENT_OUTSIDE, from_us, until_us, listener);
-    cost.two_us = all.two_us;
-    cost.two_nodes = all.two_nodes;
-    return cost;
+    struct write_metrics metrics =
+        compute_client_metrics(self, CLIENT_EXTERNAL, from_us, until_us, listener);
+    metrics.split_brain_us = all.split_brain_us;
+    metrics.split_nodes = all.split_nodes;
+    return metrics;
 }
 
-struct write_cost writes_cost_of_client(const struct writes *self, uint8_t client, int64_t from_us,
-                                        int64_t until_us) {
-    return count_cost_of(self, client, from_us, until_us, NULL);
+struct write_metrics writes_metrics_of_client(const struct writes *self, uint8_t client,
+                                              int64_t from_us, int64_t until_us) {
+    return compute_client_metrics(self, client, from_us, until_us, NULL);
 }
 
-struct write_cost writes_cost(const struct writes *self, int64_t from_us, int64_t until_us) {
-    return count_cost(self, from_us, until_us, NULL);
+struct write_metrics writes_metrics(const struct writes *self, int64_t from_us, int64_t until_us) {
+    return compute_metrics(self, from_us, until_us, NULL);
 }
 
-void writes_tell(const struct writes *self, int64_t until_us,
-                 const struct stretch_listener *listener) {
-    (void)count_cost(self, 0, until_us, listener);
+void writes_report_intervals(const struct writes *self, int64_t until_us,
+                             const struct interval_listener *listener) {
+    (void)compute_metrics(self, 0, until_us, listener);
 }
 
-void writes_tell_past(const struct writes *self, int64_t until_us,
-                      const struct stretch_listener *listener) {
-    struct write_cost cost = self->past;
-    count_until(self, ALL_CLIENTS, until_us, &cost, listener);
-    if (headline_client(self) == ALL_CLIENTS)
+void writes_report_past_intervals(const struct writes *self, int64_t until_us,
+                                  const struct interval_listener *listener) {
+    struct write_metrics metrics = self->past;
+    count_until(self, ALL_CLIENTS, until_us, &metrics, listener);
+    if (reference_client(self) == ALL_CLIENTS)
         return;
 
-    cost = self->client[CLIENT_OUTSIDE].past;
-    count_until(self, CLIENT_OUTSIDE, until_us, &cost, listener);
+    metrics = self->client[CLIENT_EXTERNAL].past;
+    count_until(self, CLIENT_EXTERNAL, until_us, &metrics, listener);
 }
 
 bool writes_are_checked(const struct writes *self) {
     /* Clients also read without being asked.  A `read` that is still unanswered outweighs that. */
-    const bool is_waiting = self->asked_us != TIME_NEVER && !writes_read_back(self);
+    const bool is_waiting = self->read_requested_us != TIME_NEVER && !writes_read_back(self);
     return self->checked_us >= self->faulted_us && !is_waiting;
 }
 
-enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t from_us,
-                            int64_t until_us) {
-    enum write_fate fate = WRITES_NONE;
+enum write_outcome writes_outcome(const struct writes *self, uint8_t node, int64_t from_us,
+                                  int64_t until_us) {
+    enum write_outcome outcome = WRITES_NONE;
     for (int i = 0; i < self->span_count; i++) {
         const struct write_span *span = &self->span[i];
         if (span->node != node || span->until_us < from_us || span->from_us >= until_us)
             continue;
-        if (span->lost)
+        if (span->is_lost)
             return WRITES_LOST;
-        fate = WRITES_KEPT;
+        outcome = WRITES_DURABLE;
     }
 
-    return fate;
+    return outcome;
 }
 
 /* ---- the fold ---- */
@@ -250,18 +256,18 @@ enum write_fate writes_fate(const struct writes *self, uint8_t node, int64_t fro
 /* Returns the span of the writes in a SYSTEM_EVENT_ACKNOWLEDGED, SYSTEM_EVENT_LOST or
  * SYSTEM_EVENT_SERVED. */
 static struct write_span span_of(const struct event *event) {
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     const bool lost = system_event_kind(event) == SYSTEM_EVENT_SERVED
-                          ? own->is_lost
+                          ? payload->is_lost
                           : system_event_kind(event) == SYSTEM_EVENT_LOST;
     return (struct write_span){ event->span_from_us, event->span_until_us,
                                 client_of_node(event->node),
-                                own->by_leader && event->node < NODES_MAX, .lost = lost };
+                                payload->by_leader && event->node < NODES_MAX, .is_lost = lost };
 }
 
-static struct write_lack lack_of(const struct event *event) {
-    return (struct write_lack){ system_event(event)->write_count, event->span_from_us,
-                                event->span_until_us };
+static struct missing_writes missing_writes_of(const struct event *event) {
+    return (struct missing_writes){ system_event(event)->write_count, event->span_from_us,
+                                    event->span_until_us };
 }
 
 /* Extends a span so that it also covers `by`. */
@@ -288,7 +294,8 @@ static void add_span(struct writes *self, struct write_span *spans, int *count, 
     struct write_span *oldest = spans;
     for (struct write_span *span = spans; span < spans + *count; span++) {
         const bool same = span->node == added.node && span->by_leader == added.by_leader;
-        if (same && !added.lost && !span->lost && added.from_us - span->until_us <= WRITES_GAP_US) {
+        if (same && !added.is_lost && !span->is_lost &&
+            added.from_us - span->until_us <= WRITES_GAP_US) {
             widen(span, added);
             return;
         }
@@ -309,10 +316,10 @@ static void add_span(struct writes *self, struct write_span *spans, int *count, 
 /* Returns the time of the last fault, repair, or change among the nodes that claim to lead. */
 static int64_t last_change_us(const struct writes *self) {
     const int64_t changed_us = time_max(self->faulted_us, self->claimed_us);
-    if (self->rivalry_count == 0)
+    if (self->conflict_count == 0)
         return changed_us;
 
-    const struct write_rivalry *last = &self->rivalry[self->rivalry_count - 1];
+    const struct write_conflict *last = &self->conflict[self->conflict_count - 1];
     return time_max(changed_us, last->until_us == TIME_NEVER ? last->from_us : last->until_us);
 }
 
@@ -324,14 +331,14 @@ static int64_t last_change_us(const struct writes *self) {
 static uint32_t bridge_us(const struct writes *self, const struct write_span *added) {
     int64_t last_us = TIME_PAST, second_last_us = TIME_PAST;
     for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
-        if (span->node != added->node || span->by_leader != added->by_leader || span->lost)
+        if (span->node != added->node || span->by_leader != added->by_leader || span->is_lost)
             continue;
         second_last_us = time_max(second_last_us, time_min(last_us, span->until_us));
         last_us = time_max(last_us, span->until_us);
     }
 
     const int64_t from_us = set_has(self->claimants, added->node) ? last_us : second_last_us;
-    if (added->lost || from_us <= last_change_us(self) || from_us > added->from_us)
+    if (added->is_lost || from_us <= last_change_us(self) || from_us > added->from_us)
         return 0;
     return (uint32_t)time_min(added->from_us - from_us, UINT32_MAX);
 }
@@ -341,44 +348,45 @@ static void add_served(struct writes *self, const struct event *event) {
     const struct write_span span = span_of(event);
     struct client_writes *client = &self->client[span.node];
     add_span(self, self->client_span, &self->client_span_count, CLIENT_SPANS_MAX, span);
-    if (span.lost)
+    if (span.is_lost)
         return;
 
     if (span.from_us - client->last_us > WRITES_GAP_US)
-        client->unbroken_us = span.from_us;
+        client->streak_start_us = span.from_us;
     client->reported_us = span.from_us;
     client->last_us = span.until_us;
-    client->last_asked_us = system_event(event)->asked_us;
+    client->last_requested_us = system_event(event)->requested_us;
 }
 
 void writes_event(struct writes *self, const struct event *event) {
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
+    const struct system_event *payload = system_event(event);
     if (event->kind == EVENT_READY) {
         self->ready_us = event->t_us;
-        self->past = (struct write_cost){ .until_us = event->t_us, .kept_us = event->t_us };
+        self->past =
+            (struct write_metrics){ .until_us = event->t_us, .last_durable_us = event->t_us };
         for (uint8_t client = 0; client < CLIENTS_MAX; client++)
             self->client[client].past = self->past;
     }
 
     /* An answer tells up to which time the writes have been checked. */
     if (kind == SYSTEM_EVENT_READ)
-        self->checked_us = own->checked_until_us;
+        self->checked_us = payload->checked_until_us;
     if (event->kind == EVENT_COMMAND && system_command_kind(&event->command) == SYSTEM_COMMAND_READ)
-        self->asked_us = event->t_us;
+        self->read_requested_us = event->t_us;
     if (event->kind == EVENT_COMMAND && command_disturbs(&event->command))
         self->faulted_us = event->t_us;
     if (event->kind == EVENT_COMMAND && command_is_note(&event->command, NOTE_SEPARATED))
         self->separated_us = event->t_us;
-    if (kind == SYSTEM_EVENT_LACKS && event->node < NODES_MAX) {
-        self->read_apart = set_with(self->read_apart, event->node);
-        self->node[event->node].lack = lack_of(event);
+    if (kind == SYSTEM_EVENT_MISSING_WRITES && event->node < NODES_MAX) {
+        self->read_separately = set_with(self->read_separately, event->node);
+        self->node[event->node].missing = missing_writes_of(event);
     }
 
     if (kind == SYSTEM_EVENT_REPEATED)
-        self->repeated += own->write_count;
+        self->repeated += payload->write_count;
     if (kind == SYSTEM_EVENT_CLIENT_SILENT)
-        self->unanswered++;
+        self->slow_writes++;
     if (kind == SYSTEM_EVENT_CLIENT_EXIT) {
         self->client_restarts++;
         self->client[client_of_node(event->node)].exited_us = event->t_us;
@@ -394,22 +402,22 @@ void writes_event(struct writes *self, const struct event *event) {
     span.bridged_us = bridge_us(self, &span);
     add_span(self, self->span, &self->span_count, WRITE_SPANS_MAX, span);
     if (kind == SYSTEM_EVENT_ACKNOWLEDGED) {
-        self->acknowledged += own->write_count;
-        node->acknowledged += own->write_count;
+        self->acknowledged += payload->write_count;
+        node->acknowledged += payload->write_count;
         self->last_us = time_max(self->last_us, event->span_until_us);
     } else {
         if (node->lost == 0)
             node->lost_span = span;
         widen(&node->lost_span, span);
-        self->lost += own->write_count;
-        node->lost += own->write_count;
+        self->lost += payload->write_count;
+        node->lost += payload->write_count;
     }
 }
 
-/* A listener that keeps the last unbroken stretch with two leaders in a struct write_rivalry. */
-static void keep_last_overlap(void *context, bool is_pause, int64_t from_us, int64_t until_us) {
-    struct write_rivalry *last = context;
-    if (is_pause)
+/* A listener that keeps the last unbroken stretch with two leaders in a struct write_conflict. */
+static void record_last_overlap(void *context, bool is_gap, int64_t from_us, int64_t until_us) {
+    struct write_conflict *last = context;
+    if (is_gap)
         return;
 
     if (from_us != last->until_us)
@@ -418,42 +426,43 @@ static void keep_last_overlap(void *context, bool is_pause, int64_t from_us, int
 }
 
 bool writes_show_two_leaders(const struct writes *self, const struct event *event,
-                             struct write_rivalry *out) {
+                             struct write_conflict *out) {
     struct writes after = *self;
     writes_event(&after, event);
 
-    *out = (struct write_rivalry){ .from_us = TIME_PAST, .until_us = TIME_PAST };
-    const struct stretch_listener listener = { keep_last_overlap, out };
-    if (count_cost(&after, 0, event->t_us, &listener).two_us <=
-        writes_cost(self, 0, event->t_us).two_us)
+    *out = (struct write_conflict){ .from_us = TIME_PAST, .until_us = TIME_PAST };
+    const struct interval_listener listener = { record_last_overlap, out };
+    if (compute_metrics(&after, 0, event->t_us, &listener).split_brain_us <=
+        writes_metrics(self, 0, event->t_us).split_brain_us)
         return false;
 
-    out->nodes = writes_cost(&after, out->from_us, event->t_us).two_nodes;
+    out->nodes = writes_metrics(&after, out->from_us, event->t_us).split_nodes;
     return leaders_are_several(out->nodes);
 }
 
 /* Are several nodes of the rivalry still acknowledging writes at t_us, each at its own rate? */
-static bool rivals_write(const struct writes *self, const struct write_rivalry *rivalry,
-                         int64_t t_us) {
+static bool are_leaders_writing(const struct writes *self, const struct write_conflict *conflict,
+                                int64_t t_us) {
     struct node_set writers = SET_EMPTY;
     for (const struct write_span *span = self->span; span < self->span + self->span_count; span++) {
         const int64_t recent_us = t_us - WRITES_LAG_US - span->bridged_us;
-        if (set_has(rivalry->nodes, span->node) &&
-            span->until_us >= time_max(rivalry->from_us, recent_us))
+        if (set_has(conflict->nodes, span->node) &&
+            span->until_us >= time_max(conflict->from_us, recent_us))
             writers = set_with(writers, span->node);
     }
 
     return leaders_are_several(writers);
 }
 
-static void add_rivalry(struct writes *self, struct write_rivalry added) {
-    if (self->rivalry_count == WRITE_RIVALRIES_MAX) { /* of the oldest only the cost is kept */
-        sum_up_past(self, self->rivalry[0].until_us);
-        self->rivalry_count--;
-        memmove(self->rivalry, self->rivalry + 1, sizeof self->rivalry - sizeof self->rivalry[0]);
+static void add_conflict(struct writes *self, struct write_conflict added) {
+    if (self->conflict_count == WRITE_CONFLICTS_MAX) { /* of the oldest only the cost is kept */
+        sum_up_past(self, self->conflict[0].until_us);
+        self->conflict_count--;
+        memmove(self->conflict, self->conflict + 1,
+                sizeof self->conflict - sizeof self->conflict[0]);
     }
 
-    self->rivalry[self->rivalry_count++] = added;
+    self->conflict[self->conflict_count++] = added;
 }
 
 static void set_claimants(struct writes *self, int64_t t_us, struct node_set claimants) {
@@ -462,49 +471,51 @@ static void set_claimants(struct writes *self, int64_t t_us, struct node_set cla
     self->claimants = claimants;
 }
 
-void writes_claim(struct writes *self, int64_t t_us, struct node_set claimants, bool are_apart) {
+void writes_set_leaders(struct writes *self, int64_t t_us, struct node_set claimants,
+                        bool are_partitioned) {
     set_claimants(self, t_us, claimants);
 
     /* A rivalry begins only while a partition separates the claimants, because a stale leader that
      * reaches the real one may pass its client's writes on.  It outlasts the partition if they were
      * both acknowledging writes. */
-    struct write_rivalry *last =
-        &self->rivalry[self->rivalry_count > 0 ? self->rivalry_count - 1 : 0];
+    struct write_conflict *last =
+        &self->conflict[self->conflict_count > 0 ? self->conflict_count - 1 : 0];
     if (last->until_us == TIME_NEVER) {
-        if (set_equal(last->nodes, claimants) && (are_apart || rivals_write(self, last, t_us)))
+        if (set_equal(last->nodes, claimants) &&
+            (are_partitioned || are_leaders_writing(self, last, t_us)))
             return;
         last->until_us = t_us;
     }
 
-    if (leaders_are_several(claimants) && are_apart)
-        add_rivalry(self, (struct write_rivalry){ t_us, TIME_NEVER, .nodes = claimants });
+    if (leaders_are_several(claimants) && are_partitioned)
+        add_conflict(self, (struct write_conflict){ t_us, TIME_NEVER, .nodes = claimants });
 }
 
-void writes_divide(struct writes *self, int64_t t_us, struct node_set primaries,
-                   struct sides sides) {
+void writes_set_primaries(struct writes *self, int64_t t_us, struct node_set primaries,
+                          struct sides sides) {
     set_claimants(self, t_us, primaries);
 
-    struct write_rivalry *last =
-        &self->rivalry[self->rivalry_count > 0 ? self->rivalry_count - 1 : 0];
-    if (self->rivalry_count > 0 && last->until_us == TIME_NEVER) {
+    struct write_conflict *last =
+        &self->conflict[self->conflict_count > 0 ? self->conflict_count - 1 : 0];
+    if (self->conflict_count > 0 && last->until_us == TIME_NEVER) {
         if (memcmp(&last->sides, &sides, sizeof sides) == 0)
             return;
 
         last->until_us = t_us;
         if (t_us <= last->from_us)
-            self->rivalry_count--;
+            self->conflict_count--;
     }
 
     const int64_t from_us = time_max(t_us, self->faulted_us + WRITES_GAP_US);
     if (leaders_are_several(leaders_of_sides(&sides, primaries)))
-        add_rivalry(self, (struct write_rivalry){ from_us, TIME_NEVER, primaries, sides });
+        add_conflict(self, (struct write_conflict){ from_us, TIME_NEVER, primaries, sides });
 }
 
 /* ---- words ---- */
 
 struct short_text client_name(uint8_t client) {
-    return client == CLIENT_OUTSIDE ? short_format("the outside client")
-                                    : short_format("%s's client", node_name(client));
+    return client == CLIENT_EXTERNAL ? short_format("the outside client")
+                                     : short_format("%s's client", node_name(client));
 }
 
 void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out) {
@@ -518,33 +529,33 @@ void writes_describe_times(int64_t from_us, int64_t until_us, struct text *out) 
 /* Writes where and when: " to A from 16.0 s to 51.2 s".  It says "through A" if A was only the
  * client's node, and not known as the leader. */
 static void describe_span(struct write_span span, struct text *out) {
-    if (span.node == CLIENT_OUTSIDE)
+    if (span.node == CLIENT_EXTERNAL)
         text_addf(out, " by %s", client_name(span.node).data);
     else
         text_addf(out, " %s %s", span.by_leader ? "to" : "through", node_name(span.node));
     writes_describe_times(span.from_us, span.until_us, out);
 }
 
-void writes_describe_lack(uint8_t node, const struct write_lack *lack, struct text *out) {
-    if (lack->count == 0) {
+void writes_describe_missing(uint8_t node, const struct missing_writes *missing, struct text *out) {
+    if (missing->count == 0) {
         text_addf(out, "%s lacks no acknowledged write", node_name(node));
         return;
     }
 
     text_addf(out, "%s lacks %s write%s acknowledged", node_name(node),
-              short_count(lack->count).data, plural(lack->count));
-    writes_describe_times(lack->from_us, lack->until_us, out);
+              short_count(missing->count).data, plural(missing->count));
+    writes_describe_times(missing->from_us, missing->until_us, out);
 }
 
 /* Writes where and when each node took the writes that are lost. */
 static void describe_lost_spans(const struct writes *self, struct text *out) {
-    const char *before = ", written";
+    const char *separator = ", written";
     for (uint8_t i = 0; i < CLIENTS_MAX; i++) {
         if (self->node[i].lost == 0)
             continue;
-        text_add(out, before);
+        text_add(out, separator);
         describe_span(self->node[i].lost_span, out);
-        before = ",";
+        separator = ",";
     }
 }
 
@@ -570,24 +581,24 @@ void writes_describe_repeated(uint64_t count, struct text *out) {
 
 void writes_describe_event(const struct event *event, struct text *out) {
     const enum system_event_kind kind = system_event_kind(event);
-    const struct system_event *own = system_event(event);
-    if (kind == SYSTEM_EVENT_LACKS) {
-        const struct write_lack lack = lack_of(event);
-        writes_describe_lack(event->node, &lack, out);
+    const struct system_event *payload = system_event(event);
+    if (kind == SYSTEM_EVENT_MISSING_WRITES) {
+        const struct missing_writes missing = missing_writes_of(event);
+        writes_describe_missing(event->node, &missing, out);
         return;
     }
 
     if (kind == SYSTEM_EVENT_SERVED) {
         text_addf(out, "%s has %s %s write%s", client_name(client_of_node(event->node)).data,
-                  short_count(own->write_count).data, own->is_lost ? "lost" : "acknowledged",
-                  plural(own->write_count));
+                  short_count(payload->write_count).data,
+                  payload->is_lost ? "lost" : "acknowledged", plural(payload->write_count));
         writes_describe_times(event->span_from_us, event->span_until_us, out);
         return;
     }
 
-    text_addf(out, "%s acknowledged write%s", short_count(own->write_count).data,
-              plural(own->write_count));
+    text_addf(out, "%s acknowledged write%s", short_count(payload->write_count).data,
+              plural(payload->write_count));
     if (kind == SYSTEM_EVENT_LOST)
-        text_addf(out, " %s LOST, written", own->write_count == 1 ? "is" : "are");
+        text_addf(out, " %s LOST, written", payload->write_count == 1 ? "is" : "are");
     describe_span(span_of(event), out);
 }

@@ -43,11 +43,11 @@ const struct glyph sandbox_glyphs[SYSTEM_EVENT_NONE] = {
 /* Offers the actions of a real system's file.  `resign` is a statement of its own. */
 static void offer_actions(const struct fault_menu *menu) {
     const struct action_names actions = action_names(system_setup(&menu->view->header)->actions);
-    const struct system_state *own = system_state(menu->view->state);
-    if (!set_has(set_and(state_awake(menu->view->state), own->nodes), menu->node))
+    const struct system_state *system = system_state(menu->view->state);
+    if (!set_has(set_intersect(state_running(menu->view->state), system->nodes), menu->node))
         return;
 
-    if (set_has(own->store.leaders, menu->node) && set_count(own->nodes) > 1 &&
+    if (set_has(system->store.leaders, menu->node) && set_count(system->nodes) > 1 &&
         action_is_listed(system_setup(&menu->view->header)->actions, VERB_RESIGN))
         fault_menu_offer_prompt(menu, text_temp("resign %s", node_name(menu->node)),
                                 "the store's own switchover");
@@ -68,18 +68,18 @@ static void offer_actions(const struct fault_menu *menu) {
 void sandbox_offer_faults(const struct fault_menu *menu) {
     offer_actions(menu);
     if (!system_setup(&menu->view->header)->movable_clocks)
-        fault_menu_offer_prompt(menu, setting_word(SETTING_MOVABLE_CLOCKS),
+        fault_menu_offer_prompt(menu, setting_name(SETTING_MOVABLE_CLOCKS),
                                 "start a new cluster, whose clocks can jump");
 }
 
 bool sandbox_undo(const struct command *fault, struct command *out) {
     if (command_pauses_component(fault)) {
-        *out = command_for(COMMAND_RESUME, fault->who);
+        *out = command_for(COMMAND_RESUME, fault->nodes);
     } else if (command_ends_component(fault)) {
-        *out = command_for(COMMAND_REVIVE, fault->who);
+        *out = command_for(COMMAND_REVIVE, fault->nodes);
     } else if (system_command_kind(fault) == SYSTEM_COMMAND_BLOCK) {
         *out = *fault;
-        out->own_info = &system_commands[SYSTEM_COMMAND_UNBLOCK];
+        out->custom_info = &system_commands[SYSTEM_COMMAND_UNBLOCK];
     } else {
         return false;
     }
@@ -117,13 +117,13 @@ static void *start_exec(uint8_t node, const char *command, struct err_info *info
      * and cannot fill the disk.  The command, which is $0, writes through `cat` to the log.  A
      * pipeline has the status of its last part, so the command's own goes round the pipe on
      * descriptor 3, and becomes the argument of `exit`. */
-    text_add_argument(&line,
-                      "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
+    text_add_posix_quoted(&line,
+                          "exit $({ { sh -c \"$0\" 2>&1 3>&-; echo $? >&3; } | cat >&2; } 3>&1)");
     text_add_char(&line, ' ');
-    text_add_argument(&line, command);
+    text_add_posix_quoted(&line, command);
 
-    struct process *job = line.cut ? NULL : calloc(1, sizeof *job);
-    err_info_describe(info, "the command is too long, or there is not enough memory");
+    struct process *job = line.truncated ? NULL : calloc(1, sizeof *job);
+    err_info_set(info, "the command is too long, or there is not enough memory");
     if (job != NULL && programs_open(info) == ERR_NONE &&
         process_start(job, &programs_launcher, line.data, info) == ERR_NONE)
         return job;
@@ -144,7 +144,7 @@ static int poll_exec(void *job) {
 }
 
 static void add_exec_path(const void *job, struct text *out) {
-    process_log(job, out);
+    process_log_path(job, out);
 }
 
 const struct node_job sandbox_exec_job = {

@@ -38,23 +38,23 @@ static bool is_store(const struct state *state, uint8_t node) {
 }
 
 static void describe_node(const struct state *state, uint8_t node, int64_t now_us,
-                          struct node_look *out) {
+                          struct node_appearance *out) {
     out->status = service_node_status(state, node, now_us);
-    out->look = look_of_status[out->status];
-    out->role = service_node_word(state, node, now_us);
+    out->appearance = appearance_of_status[out->status];
+    out->role = service_node_label(state, node, now_us);
     out->log_name = is_store(state, node) ? "log" : "output";
     if (out->status == STATUS_FOLLOWER && is_store(state, node))
-        out->look = (struct look){ STYLE_TITLE, "■", U'│' };
+        out->appearance = (struct appearance){ STYLE_TITLE, "■", U'│' };
 }
 
 static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
     const struct system_setup *setup = system_setup(header);
-    const unsigned copies = header->elect.nodes - setup->store_nodes;
+    const unsigned instances = header->elect.nodes - setup->store_nodes;
     (void)cols;
 
     out->product = setup->system;
-    out->size = short_format("%u %s", copies, copies == 1 ? "copy" : "copies");
-    out->in_verdict = header->programs.command;
+    out->size = short_format("%u %s", instances, instances == 1 ? "copy" : "copies");
+    out->verdict_name = header->programs.command;
     text_format(out->name, sizeof out->name, "store: %.30s", setup->system);
 }
 
@@ -75,34 +75,34 @@ static enum style add_headline(const struct view *view, int64_t now_us, struct t
     const struct node_set workers = service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
     const struct work_lock *vacant = service_vacant_lock(state, now_us);
-    const char *trouble = service_store_trouble(state, NULL);
+    const char *problem = service_store_problem(state, NULL);
     enum style style = STYLE_LEADER;
 
     if (!set_is_empty(split)) {
-        text_addf(out, "SPLIT BRAIN\n%s %s work\n", words_names(split).data,
+        text_addf(out, "SPLIT BRAIN\n%s %s work\n", compact_names(split).data,
                   set_count(split) == 2 ? "both" : "all");
         style = STYLE_BAD;
     } else if (set_is_empty(workers)) {
         text_addf(out, "no copy works\nfor %s\n",
-                  figure_outage(vacant_for_us(view, now_us, NULL)).data);
+                  panel_format_outage(vacant_for_us(view, now_us, NULL)).data);
         style = vacant != NULL ? STYLE_WARN : STYLE_PLAIN;
     } else if (vacant != NULL) {
         text_addf(out, "no work under %s\nfor %s\n", vacant->name,
-                  figure_outage(vacant_for_us(view, now_us, vacant)).data);
+                  panel_format_outage(vacant_for_us(view, now_us, vacant)).data);
         style = STYLE_WARN;
     } else if (set_count(workers) > 1) {
-        text_addf(out, "★ %s work\n%s\n", words_names(workers).data,
+        text_addf(out, "★ %s work\n%s\n", compact_names(workers).data,
                   system_state(state)->work.groups.has_job ? "on different jobs"
                                                            : "under different locks");
     } else {
         const int64_t since_us =
             work_since_us(&system_state(state)->work, set_first(workers), now_us);
-        text_addf(out, "★ %s works\nfor %s\n", words_names(workers).data,
-                  figure_time(now_us - since_us).data);
+        text_addf(out, "★ %s works\nfor %s\n", compact_names(workers).data,
+                  panel_format_time(now_us - since_us).data);
     }
 
-    if (trouble != NULL)
-        text_addf(out, "the store %s\n", trouble);
+    if (problem != NULL)
+        text_addf(out, "the store %s\n", problem);
     return style;
 }
 
@@ -111,24 +111,24 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
     const struct state *state = view->state;
     const struct node_set workers = service_workers(state, now_us);
     const struct node_set split = summary_split_brain_at(state, now_us);
-    const struct node_set copies = state_copies(state);
+    const struct node_set instances = state_instances(state);
     const struct work_lock *vacant = service_vacant_lock(state, now_us);
-    const char *trouble = service_store_trouble(state, NULL);
+    const char *problem = service_store_problem(state, NULL);
 
     if (!state_is_ready(state))
         strip_add(strip, 20, STYLE_WARN, "starting");
     else if (!set_is_empty(split))
-        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", words_names(split).data);
+        strip_add(strip, 20, STYLE_BAD, "SPLIT BRAIN: %s", compact_names(split).data);
     else if (set_is_empty(workers))
         strip_add(strip, 20, vacant != NULL ? STYLE_WARN : STYLE_PLAIN, "no copy works");
     else
-        strip_add(strip, 20, STYLE_LEADER, "★ %s work%s", words_names(workers).data,
+        strip_add(strip, 20, STYLE_LEADER, "★ %s work%s", compact_names(workers).data,
                   set_count(workers) > 1 ? "" : "s");
 
     if (vacant != NULL && !set_is_empty(workers))
         strip_add(strip, 16, STYLE_WARN, "no work under %s", vacant->name);
-    if (trouble != NULL && state_is_ready(state))
-        strip_add(strip, 17, STYLE_WARN, "the store %s", trouble);
+    if (problem != NULL && state_is_ready(state))
+        strip_add(strip, 17, STYLE_WARN, "the store %s", problem);
     const uint64_t lost = system_state(state)->writes.lost;
     if (lost > 0)
         strip_add(strip, 16, STYLE_BAD, "the store lost %s write%s", short_count(lost).data,
@@ -141,42 +141,44 @@ static void add_status(const struct view *view, int64_t now_us, struct strip *st
         strip_add(strip, 18, jobs.failures > 0 ? STYLE_BAD : STYLE_WARN, "%s skipped",
                   short_count((uint64_t)jobs.skipped).data);
 
-    strip_add(strip, 8, STYLE_PLAIN, "%u of %u live", set_count(set_and(copies, state_live(state))),
-              set_count(copies));
+    strip_add(strip, 8, STYLE_PLAIN, "%u of %u live",
+              set_count(set_intersect(instances, state_live(state))), set_count(instances));
     strip_add(strip, 12, STYLE_PLAIN, "measured by %s",
-              system_state(state)->work.is_belief ? "belief" : "work");
+              system_state(state)->work.uses_begin_end ? "belief" : "work");
 }
 
 /* ---- the panels ---- */
 
 /* Adds `text` as a line, or `brief` if only that fits.  An empty text takes no row. */
-static void add_either(struct panel *panel, enum style style, const char *text, const char *brief) {
+static void add_line_or_brief(struct panel *panel, enum style style, const char *text,
+                              const char *brief) {
     if (text[0] != '\0')
         panel_add(panel, style, text_columns(text) <= panel->cols ? text : brief);
 }
 
 static void add_line(struct panel *panel, enum style style, const char *text) {
-    add_either(panel, style, text, text);
+    add_line_or_brief(panel, style, text, text);
 }
 
 /* Adds a line of work, or its end: lines tend to begin alike, with a time stamp or a level. */
-static void add_end(struct panel *panel, enum style style, const char *line) {
+static void add_line_tail(struct panel *panel, enum style style, const char *line) {
     const char *end = line;
     while (*end != '\0' && (text_is_continuation(*end) || text_columns(end) >= panel->cols))
         end++;
-    add_either(panel, style, line, text_temp("…%s", end));
+    add_line_or_brief(panel, style, line, text_temp("…%s", end));
 }
 
 /* Adds what is wrong with a node itself, be it a copy or one of the store. */
 static void add_fault(struct panel *panel) {
     const uint8_t node = panel->node;
-    const struct state_node *own = panel->state;
-    const struct short_text since = figure_outage(time_minus(panel->now_us, own->changed_us));
-    if (!own->started)
+    const struct state_node *status = panel->state;
+    const struct short_text since =
+        panel_format_outage(time_minus(panel->now_us, status->changed_us));
+    if (!status->started)
         add_line(panel, STYLE_PLAIN, "not started");
-    else if (!own->live || own->paused)
+    else if (!status->live || status->paused)
         add_line(panel, STYLE_PLAIN,
-                 text_temp("%s for %s", own->live ? "paused" : "down", since.data));
+                 text_temp("%s for %s", status->live ? "paused" : "down", since.data));
 
     add_line(panel, STYLE_ERROR, panel->report->error);
     add_line(panel, STYLE_WARN, node_faults_describe(panel->view->state, node, panel->cols).data);
@@ -189,29 +191,31 @@ static void add_fault(struct panel *panel) {
 /* Adds with which of these nodes a running node has no working link. */
 static void add_unreached(struct panel *panel, struct node_set among) {
     const uint8_t node = panel->node;
-    const struct node_set away = set_minus(among, cuts_mutual(&panel->view->state->cuts, node));
-    if (!set_is_empty(away) && set_has(state_awake(panel->view->state), node))
-        add_either(panel, STYLE_DIM, text_temp("cannot reach %s", short_letters(away).data),
-                   text_temp("✂ %s", short_letters(away).data));
+    const struct node_set unreachable =
+        set_minus(among, cuts_mutual(&panel->view->state->cuts, node));
+    if (!set_is_empty(unreachable) && set_has(state_running(panel->view->state), node))
+        add_line_or_brief(panel, STYLE_DIM,
+                          text_temp("cannot reach %s", short_letters(unreachable).data),
+                          text_temp("✂ %s", short_letters(unreachable).data));
 }
 
 /* Adds those of the store's own numbers that are above zero, the worst first. */
-static void add_store_numbers(struct panel *panel) {
+static void add_store_metrics(struct panel *panel) {
     struct summary store;
     (void)summary_of_store(panel->view->state, panel->now_us, &store);
 
-    for (enum summary_number number = SUMMARY_NUMBERS; number-- > 0;) {
+    for (enum summary_metric metric = SUMMARY_METRIC_COUNT; metric-- > 0;) {
         struct text line = text_local(64);
-        if (summary_value(&store, number) > 0)
-            summary_describe_number(&store, number, &line);
-        add_line(panel, number >= SUMMARY_SPLIT_BRAIN ? STYLE_ERROR : STYLE_PLAIN, line.data);
+        if (summary_value(&store, metric) > 0)
+            summary_describe_metric(&store, metric, &line);
+        add_line(panel, metric >= SUMMARY_SPLIT_BRAIN ? STYLE_ERROR : STYLE_PLAIN, line.data);
     }
 }
 
 static void add_store(struct panel *panel) {
     const uint8_t node = panel->node;
     const char *role = panel->state->role_name;
-    const bool runs = set_has(state_awake(panel->view->state), node);
+    const bool runs = set_has(state_running(panel->view->state), node);
     if (runs && text_equal(role, ROLE_NAME_STARTING))
         add_line(panel, STYLE_PLAIN, "starting");
     if (runs && text_equal(role, ROLE_NAME_UNKNOWN))
@@ -222,68 +226,70 @@ static void add_store(struct panel *panel) {
              version[0] != '\0' ? version : system_setup(&panel->view->header)->system);
     add_unreached(panel, set_all(panel->view->nodes));
     if (set_has(system_state(panel->view->state)->store.leaders, node))
-        add_store_numbers(panel);
+        add_store_metrics(panel);
 }
 
 /* Adds for how long a running copy has waited for the store, or that it cannot reach it. */
 static void add_wait(struct panel *panel) {
     const uint8_t node = panel->node;
-    const int64_t unanswered_us = system_state(panel->view->state)->work.copy[node].unanswered_us;
-    const struct short_text waited = figure_time(time_minus(panel->now_us, unanswered_us));
+    const int64_t wait_since_us =
+        system_state(panel->view->state)->work.instance[node].store_wait_since_us;
+    const struct short_text waited = panel_format_time(time_minus(panel->now_us, wait_since_us));
     const char *brief = text_temp("waits %s (store)", waited.data);
-    if (unanswered_us != TIME_NEVER)
-        add_either(panel, STYLE_WARN, text_temp("waits for the store for %s", waited.data),
-                   text_columns(brief) <= panel->cols ? brief : text_temp("waits %s", waited.data));
-    else if (service_is_cut_off(panel->view->state, node))
-        add_either(panel, STYLE_WARN, "cannot reach the store",
-                   panel->cols >= 18 ? "cannot reach store" : "✂ store");
+    if (wait_since_us != TIME_NEVER)
+        add_line_or_brief(panel, STYLE_WARN, text_temp("waits for the store for %s", waited.data),
+                          text_columns(brief) <= panel->cols ? brief
+                                                             : text_temp("waits %s", waited.data));
+    else if (service_is_partitioned_from_store(panel->view->state, node))
+        add_line_or_brief(panel, STYLE_WARN, "cannot reach the store",
+                          panel->cols >= 18 ? "cannot reach store" : "✂ store");
     else
         add_unreached(panel, state_store(panel->view->state));
 }
 
-static void add_copy(struct panel *panel) {
+static void add_instance(struct panel *panel) {
     const uint8_t node = panel->node;
     const struct state *state = panel->view->state;
-    const struct work_copy *copy = &system_state(state)->work.copy[node];
+    const struct work_instance *instance = &system_state(state)->work.instance[node];
     const struct work_log *log = &system_view(panel->view)->work;
     const bool works = panel->status == STATUS_LEADER;
     struct text locks = text_local(WORK_LOCKS_MAX * EVENT_WORD_BYTES);
-    if (!set_has(state_awake(state), node))
+    if (!set_has(state_running(state), node))
         return;
 
     add_wait(panel);
     if (text_equal(state->node[node].role_name, ROLE_NAME_RESTARTING)) {
         add_line(panel, STYLE_WARN, text_temp("exit status %u", (unsigned)log->exit_status[node]));
-        add_line(panel, STYLE_DIM, log->last_words[node]);
+        add_line(panel, STYLE_DIM, log->stderr_tail[node]);
     } else if (works) {
         service_add_locks(state, node, panel->now_us, &locks);
-        add_end(panel, STYLE_LEADER, log->last_line[node]);
+        add_line_tail(panel, STYLE_LEADER, log->last_line[node]);
         add_line(panel, STYLE_PLAIN, locks.length > 0 ? text_temp("under %s", locks.data) : "");
-    } else if (copy->worked_us == TIME_PAST) {
+    } else if (instance->worked_us == TIME_PAST) {
         add_line(panel, STYLE_DIM, "no work so far");
     } else {
         /* A job that began with --begins has lasted until its --ends, or for an unknown time. */
-        const int64_t line_us = time_max(copy->worked_us, copy->told_us);
-        const struct short_text ago = figure_time(time_minus(panel->now_us, line_us));
-        add_either(panel, STYLE_PLAIN, text_temp("last line %s ago", ago.data),
-                   text_temp("%s ago", ago.data));
-        add_end(panel, STYLE_DIM, log->last_line[node]);
+        const int64_t line_us = time_max(instance->worked_us, instance->ended_us);
+        const struct short_text ago = panel_format_time(time_minus(panel->now_us, line_us));
+        add_line_or_brief(panel, STYLE_PLAIN, text_temp("last line %s ago", ago.data),
+                          text_temp("%s ago", ago.data));
+        add_line_tail(panel, STYLE_DIM, log->last_line[node]);
     }
 }
 
 static void add_panel_lines(struct panel *panel) {
     const struct state *state = panel->view->state;
-    const unsigned exits = system_state(state)->work.copy[panel->node].exits;
+    const unsigned exits = system_state(state)->work.instance[panel->node].exits;
     if (exits > 0)
         panel->warning = short_format("%u restart%s", exits, plural(exits));
-    if (is_store(state, panel->node) && !panel->runs)
+    if (is_store(state, panel->node) && !panel->is_running)
         panel->role = "store";
 
     add_fault(panel);
     if (is_store(state, panel->node))
         add_store(panel);
     else
-        add_copy(panel);
+        add_instance(panel);
 }
 
 /* ---- the bars ---- */
@@ -298,13 +304,13 @@ static int64_t bar_span_us(const struct work *work) {
 }
 
 /* The index of each mark in struct bars, which is also its place in the legend. */
-enum { CELL_WORKS, CELL_OVERLAP, CELL_DOWNTIME, CELL_OPEN, CELL_IDLE, CELL_UNKNOWN };
+enum { CELL_WORKS, CELL_OVERLAP, CELL_DOWNTIME, CELL_SILENT, CELL_IDLE, CELL_UNKNOWN };
 
 static int mark_work(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
                      int64_t now_us) {
     static const int cells[WORK_MARK_COUNT] = {
         [WORK_MARK_UNKNOWN] = CELL_UNKNOWN, [WORK_MARK_IDLE] = CELL_IDLE,
-        [WORK_MARK_OPEN] = CELL_OPEN,       [WORK_MARK_DOWNTIME] = CELL_DOWNTIME,
+        [WORK_MARK_SILENT] = CELL_SILENT,   [WORK_MARK_DOWNTIME] = CELL_DOWNTIME,
         [WORK_MARK_WORKS] = CELL_WORKS,     [WORK_MARK_OVERLAP] = CELL_OVERLAP,
     };
     const struct work *work = &system_state(view->state)->work;
@@ -313,62 +319,63 @@ static int mark_work(const struct view *view, uint8_t node, int64_t from_us, int
 
 void service_describe_bars(const struct view *view, struct bars *out) {
     const struct work *work = &system_state(view->state)->work;
-    const char *works = work->is_belief ? "says it works" : "works";
+    const char *works = work->uses_begin_end ? "says it works" : "works";
     const char *two = work->lock_count > 1 ? "two under one lock" : "two work";
     const char *none = work->lock_count > 1 ? "none under a lock" : "none works";
 
     /* The marks differ in shape as well as in colour.  STYLE_BAD would reverse a full block into a
      * blank. */
     *out = (struct bars){
-        .nodes = state_copies(view->state),
+        .nodes = state_instances(view->state),
         .span_us = bar_span_us(work),
         .marks[CELL_WORKS] = { "━", "=", STYLE_GOOD, works },
         .marks[CELL_OVERLAP] = { "█", "#", STYLE_ERROR, two },
         .marks[CELL_DOWNTIME] = { "░", "_", STYLE_WARN, none },
-        .marks[CELL_OPEN] = { "╌", "-", STYLE_GOOD, NULL },
+        .marks[CELL_SILENT] = { "╌", "-", STYLE_GOOD, NULL },
         .marks[CELL_IDLE] = { "·", ".", STYLE_DIM, NULL },
         .marks[CELL_UNKNOWN] = { " ", " ", STYLE_PLAIN, NULL },
         .mark = mark_work,
     };
-    text_format(out->title, sizeof out->title, "last %s:", words_duration(out->span_us).data);
+    text_format(out->title, sizeof out->title, "last %s:", compact_duration(out->span_us).data);
 }
 
 /* ---- the keys ---- */
 
 /* Can a copy of a service begin to work if nothing is repaired?  It needs a store that runs. */
-static bool work_can_come(const struct state *state) {
-    const struct node_set store = state_store(state), awake = state_awake(state);
-    return !state_is_ready(state) ||
-           (!set_is_empty(set_minus(awake, store)) && !set_is_empty(set_and(awake, store)));
+static bool can_work_resume(const struct state *state) {
+    const struct node_set store = state_store(state), running = state_running(state);
+    return !state_is_ready(state) || (!set_is_empty(set_minus(running, store)) &&
+                                      !set_is_empty(set_intersect(running, store)));
 }
 
 /* The leader is a copy that works.  A partition cuts off that one, or else the selected copy, or
  * the first.  Nothing goes with it, least of all the store. */
-static struct key_targets aim(const struct state *state, int64_t now_us, uint8_t selected) {
-    const struct node_set copies = state_copies(state);
+static struct key_targets choose_key_targets(const struct state *state, int64_t now_us,
+                                             uint8_t selected) {
+    const struct node_set instances = state_instances(state);
     const struct work *work = &system_state(state)->work;
     const struct node_set holders =
         work_is_scheduled(work) ? work_leaders(work, now_us) : service_holders(state, 0, now_us);
     const uint8_t leader =
         set_first(set_is_empty(holders) ? service_workers(state, now_us) : holders);
-    const uint8_t idle =
-        set_has(copies, selected) || set_is_empty(copies) ? selected : set_first(copies);
+    const uint8_t fallback =
+        set_has(instances, selected) || set_is_empty(instances) ? selected : set_first(instances);
 
     return (struct key_targets){
         .leader = leader,
-        .minority = set_of(leader != NODE_NONE ? leader : idle),
-        .leader_can_come = work_can_come(state),
+        .minority = set_of(leader != NODE_NONE ? leader : fallback),
+        .can_elect_leader = can_work_resume(state),
     };
 }
 
 /* Does a running copy reach a store that serves?  Otherwise a service may work on or not. */
 static bool must_work(const struct state *state) {
-    const struct node_set running = set_and(state_copies(state), state_awake(state));
+    const struct node_set running = set_intersect(state_instances(state), state_running(state));
     bool can_work = false;
     for (uint8_t node = 0; node < state->elect.nodes; node++)
-        can_work |= set_has(running, node) && !service_is_cut_off(state, node);
+        can_work |= set_has(running, node) && !service_is_partitioned_from_store(state, node);
 
-    return can_work && service_store_trouble(state, NULL) == NULL;
+    return can_work && service_store_problem(state, NULL) == NULL;
 }
 
 static void describe_saved(const struct state *state, struct saved_run *out) {
@@ -391,7 +398,7 @@ const struct subject_tui service_tui = {
     .offer_faults = sandbox_offer_faults,
     .undo = sandbox_undo,
     .job = &sandbox_exec_job,
-    .aim = aim,
+    .choose_targets = choose_key_targets,
     .describe_saved = describe_saved,
 
     .phrases[PHRASE_LEADER] = "working copy",

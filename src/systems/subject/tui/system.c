@@ -32,14 +32,14 @@
 /* That no write is acknowledged comes before who leads, unless several do. */
 static enum style add_headline(const struct view *view, int64_t now_us, struct text *out) {
     const int64_t stopped_us = writes_stopped_us(&system_state(view->state)->writes, now_us);
-    if (stopped_us > 0 && !state_availability(view->state, now_us).are_rivals)
-        text_addf(out, "WRITE OUTAGE\nfor %s\n", figure_outage(stopped_us).data);
+    if (stopped_us > 0 && !state_availability(view->state, now_us).has_conflict)
+        text_addf(out, "WRITE OUTAGE\nfor %s\n", panel_format_outage(stopped_us).data);
 
     const struct app *app = &system_state(view->state)->app;
-    if (stopped_us == 0 && app_is_down(app) && app->behind_us > WRITES_LAG_US &&
-        !state_availability(view->state, now_us).are_rivals)
+    if (stopped_us == 0 && app_is_down(app) && app->lag_us > WRITES_LAG_US &&
+        !state_availability(view->state, now_us).has_conflict)
         text_addf(out, "APP %s\nfor %s\n", app->condition == APP_STOPPED ? "OUTAGE" : "DEGRADED",
-                  figure_outage(app->last.length_us).data);
+                  panel_format_outage(app->last.length_us).data);
     return STYLE_BAD;
 }
 
@@ -52,75 +52,76 @@ static struct bar_count count_writes(uint64_t acknowledged, uint64_t lost) {
     return count;
 }
 
-static void add_app_status(const struct app_evidence *seen, struct strip *strip) {
+static void add_app_status(const struct app_evidence *evidence, struct strip *strip) {
     struct text connection = text_local(32);
-    app_connections_add_brief(&seen->connections, &connection);
+    app_connections_add_brief(&evidence->connections, &connection);
 
     if (connection.length > 0)
         strip_add(strip, 17, STYLE_BAD, "app %s", connection.data);
-    else if (seen->error[0] != '\0')
-        strip_add(strip, 17, STYLE_BAD, "app: %.40s", seen->error);
+    else if (evidence->error[0] != '\0')
+        strip_add(strip, 17, STYLE_BAD, "app: %.40s", evidence->error);
 }
 
 /* Adds the counts of writes and stale reads, and for how long no write was acknowledged. */
 static void add_status(const struct view *view, int64_t now_us, struct strip *strip) {
-    const struct system_state *own = system_state(view->state);
+    const struct system_state *system = system_state(view->state);
     /* The hint matters most while the user waits for a failover. */
     const bool is_waiting = failovers_due_us(&view->state->availability.failovers) != TIME_PAST;
     if (system_setup(&view->header)->has_slow_timeouts)
         strip_add(strip, is_waiting && view->violations == 0 ? 15 : 12, STYLE_DIM,
                   "--timeouts short is faster");
-    if (own->app.has_outage)
-        add_app_status(&own->app.seen, strip);
-    if (!own->has_clients)
+    if (system->app.has_outage)
+        add_app_status(&system->app.evidence, strip);
+    if (!system->has_clients)
         return;
 
-    const int64_t stopped_us = writes_stopped_us(&own->writes, now_us);
+    const int64_t stopped_us = writes_stopped_us(&system->writes, now_us);
     if (stopped_us > 0)
-        strip_add(strip, 17, STYLE_BAD, "write outage for %s", figure_outage(stopped_us).data);
+        strip_add(strip, 17, STYLE_BAD, "write outage for %s",
+                  panel_format_outage(stopped_us).data);
 
     /* Lost writes outrank the verdict (13 or 15); a count without losses gives way to a violation.
      */
-    const struct bar_count count = count_writes(own->writes.acknowledged, own->writes.lost);
-    strip_add(strip, own->writes.lost > 0 ? 16 : 14, count.style, "%s", count.text);
+    const struct bar_count count = count_writes(system->writes.acknowledged, system->writes.lost);
+    strip_add(strip, system->writes.lost > 0 ? 16 : 14, count.style, "%s", count.text);
 
     const struct system_setup *setup = system_setup(&view->header);
     if (setup->driver[0] != '\0' && setup->driver_timeout_us > 0)
         strip_add(strip, 7, STYLE_DIM, "%s, timeout %s", setup->driver,
                   summary_time(setup->driver_timeout_us).data);
 
-    const uint64_t stale = own->stale.count;
+    const uint64_t stale = system->stale.count;
     if (stale > 0)
         strip_add(strip, 15, STYLE_BAD, "%s stale read%s", short_count(stale).data, plural(stale));
 }
 
 /* ---- the bars of writes ---- */
 
-enum { CELL_KEPT, CELL_LOST, CELL_NONE, CELL_UNKNOWN, CELL_UNSERVED };
+enum { CELL_DURABLE, CELL_LOST, CELL_NONE, CELL_UNKNOWN, CELL_UNSERVED };
 
 static int mark_app(const struct app *app, int64_t from_us, int64_t to_us) {
     if (app_was_down(app, from_us, to_us))
         return CELL_UNSERVED;
     if (app->served_us == 0 || to_us <= app->baseline.all.first_us)
         return CELL_NONE;
-    return from_us <= app->served_us ? CELL_KEPT : CELL_UNKNOWN;
+    return from_us <= app->served_us ? CELL_DURABLE : CELL_UNKNOWN;
 }
 
 static void describe_app_bar(const struct app *app, struct bars *out) {
     struct bar_count *count = &out->count[BAR_EXTRA];
-    struct text words = text_in(count->text, sizeof count->text);
+    struct text text = text_init(count->text, sizeof count->text);
     out->extra_name = APP_NAME;
     out->marks[CELL_UNSERVED] = (struct bar_mark){ "░", NULL, STYLE_BAD, "app down or degraded" };
     count->style = app_is_down(app) ? STYLE_BAD : STYLE_PLAIN;
 
     if (app->served_us == 0)
-        text_add(&words, "not served yet");
+        text_add(&text, "not served yet");
     else if (!app_is_checked(app))
-        text_add(&words, app->condition == APP_STARTING ? "measuring baseline" : "no baseline");
+        text_add(&text, app->condition == APP_STARTING ? "measuring baseline" : "no baseline");
     else
-        text_addf(&words, SUMMARY_APP_NAME " %s", summary_time(app->downtime_us).data);
+        text_addf(&text, SUMMARY_APP_NAME " %s", summary_time(app->downtime_us).data);
     if (app->exits > 0)
-        text_addf(&words, ", %s exit%s", short_count(app->exits).data, plural(app->exits));
+        text_addf(&text, ", %s exit%s", short_count(app->exits).data, plural(app->exits));
 }
 
 static int mark_writes(const struct view *view, uint8_t node, int64_t from_us, int64_t to_us,
@@ -128,11 +129,11 @@ static int mark_writes(const struct view *view, uint8_t node, int64_t from_us, i
     if (node == BAR_EXTRA)
         return mark_app(&system_state(view->state)->app, from_us, to_us);
 
-    const enum write_fate fate =
-        writes_fate(&system_state(view->state)->writes, node, from_us, to_us);
-    if (fate == WRITES_KEPT)
-        return CELL_KEPT;
-    if (fate == WRITES_LOST)
+    const enum write_outcome outcome =
+        writes_outcome(&system_state(view->state)->writes, node, from_us, to_us);
+    if (outcome == WRITES_DURABLE)
+        return CELL_DURABLE;
+    if (outcome == WRITES_LOST)
         return CELL_LOST;
 
     /* The event of an acknowledged write may come up to WRITES_LAG_US late. */
@@ -143,7 +144,7 @@ static void describe_bars(const struct view *view, struct bars *out) {
     const struct writes *writes = &system_state(view->state)->writes;
     const struct kinds *kinds = &view->state->voters.kinds;
     const struct system_setup *setup = system_setup(&view->header);
-    if (state_goes_by_work(view->state))
+    if (state_is_measured_by_work(view->state))
         service_describe_bars(view, out);
     if (!setup->has_clients && !setup->has_app)
         return;
@@ -151,7 +152,7 @@ static void describe_bars(const struct view *view, struct bars *out) {
     *out = (struct bars){
         .nodes = setup->has_clients ? set_all(view->nodes) : SET_EMPTY,
         .span_us = 60 * US_PER_S,
-        .marks[CELL_KEPT] = { "━", NULL, STYLE_GOOD, "acknowledged" },
+        .marks[CELL_DURABLE] = { "━", NULL, STYLE_GOOD, "acknowledged" },
         .marks[CELL_LOST] = { "✗", NULL, STYLE_BAD, "lost" },
         .marks[CELL_NONE] = { "·", NULL, STYLE_DIM, NULL },
         .marks[CELL_UNKNOWN] = { " ", NULL, STYLE_PLAIN, NULL },
@@ -171,14 +172,14 @@ static void describe_bars(const struct view *view, struct bars *out) {
     for (uint8_t node = 0; node < view->nodes; node++) {
         out->count[node] = count_writes(writes->node[node].acknowledged, writes->node[node].lost);
         if (set_has(without_client, node))
-            out->why_empty[node] = "no client";
+            out->empty_reason[node] = "no client";
     }
 }
 
 /* ---- names ---- */
 
 static void describe_node(const struct state *state, uint8_t node, int64_t now_us,
-                          struct node_look *out) {
+                          struct node_appearance *out) {
     (void)state;
     (void)node;
     (void)now_us;
@@ -193,7 +194,7 @@ static void add_panel_lines(struct panel *panel) {
 
 static void describe_title(const struct trace_header *header, int cols, struct run_title *out) {
     out->product = system_setup(header)->system;
-    out->in_verdict = out->product;
+    out->verdict_name = out->product;
     if (out->product[0] == '\0')
         return;
 
@@ -207,10 +208,10 @@ static void describe_title(const struct trace_header *header, int cols, struct r
      * between margins of one column. */
     struct trace_header shortened = *header;
     for (size_t bytes = strlen(out->product) + 1; bytes > 1; bytes--) {
-        struct text name = text_in(out->name, sizeof out->name);
+        struct text name = text_init(out->name, sizeof out->name);
         text_copy(system_setup(&shortened)->system, bytes, out->product);
-        header_add_system(&shortened, &name);
-        if (!name.cut && text_columns(name.data) <= cols - 2)
+        header_describe_system(&shortened, &name);
+        if (!name.truncated && text_columns(name.data) <= cols - 2)
             return;
     }
 }
